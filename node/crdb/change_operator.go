@@ -6,6 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/rota"
@@ -79,7 +80,7 @@ func (db *DB) SaveSettings(ctx context.Context, c roster.Change, list []attendan
 }
 
 // EditEmployee changes an employee, or adds one if create is set.
-func (db *DB) EditEmployee(ctx context.Context, in *roster.Import, id string, edit *people.Edit, create bool) error {
+func (db *DB) EditEmployee(ctx context.Context, in *rosterfile.Import, id string, edit *people.Edit, create bool) error {
 	_, err := db.operate(ctx, in.Change, change.Employee{ID: id, Edit: edit, Create: create})
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -68,7 +69,7 @@ func TestRosterAbsenceChangesOnlyWhatItOverlaps(t *testing.T) {
 				}
 				file += fmt.Sprintf("anna,2026-06-01,%s,%s,%s\n", kind, part, remove)
 			}
-			if _, err := (roster.Import{Store: r.db, Change: r.change}).CSV(s.ctx, roster.Absences, strings.NewReader(file)); err != nil {
+			if _, err := (rosterfile.Import{Store: r.db, Change: r.change}).CSV(s.ctx, roster.Absences, strings.NewReader(file)); err != nil {
 				t.Fatal(err)
 			}
 			var want []string

@@ -7,13 +7,14 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-var _ roster.NameStore = (*DB)(nil)
+var _ rosterfile.NameStore = (*DB)(nil)
 
 // namesOfCompany restricts a table to one company.
 const namesOfCompany = ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2`

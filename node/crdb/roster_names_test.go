@@ -6,13 +6,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestRosterWarnsOfUnknownNames(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		r := s.rosterOf(s.company("us-east"))
-		in := roster.Import{Store: r.db, Change: r.change, Zone: time.UTC}
+		in := rosterfile.Import{Store: r.db, Change: r.change, Zone: time.UTC}
 		const schedule = `{"schedule":"office","effective_from":"2026-01-05","cycle_start":"2026-01-05","cycle":[null],"calendar":%q}`
 		for _, c := range []struct {
 			kind       roster.Kind
@@ -30,7 +31,7 @@ func TestRosterWarnsOfUnknownNames(t *testing.T) {
 				`line 4: warning: calendar "Berlin" is not used by the settings or any schedule; did you mean "berlin"?`},
 			{roster.Schedules, fmt.Sprintf(schedule, "bavria"), `entry 1: warning: calendar "bavria" has no holidays; did you mean "bavaria"?`},
 		} {
-			var got roster.Result
+			var got rosterfile.Result
 			var err error
 			if c.file[0] == '{' {
 				got, err = in.JSON(s.ctx, c.kind, []byte(c.file))

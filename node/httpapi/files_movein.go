@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/roster"
@@ -36,7 +37,7 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	}
 
 	return a.withImportBody(c, func() (reply, error) {
-		if in.Roster, err = roster.Begin(c.ctx, a.store.Roster, how, c.at); err != nil {
+		if in.Roster, err = rosterfile.Begin(c.ctx, a.store.Roster, how, c.at); err != nil {
 			return reply{}, changeError(err)
 		}
 		result, err := read(in, c.ctx, bytes.NewReader(c.buf.Bytes()))

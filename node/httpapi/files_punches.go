@@ -14,10 +14,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/terminal"
 	"github.com/punchclock/punchclock/node/zone"
 )
@@ -122,8 +122,8 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 	defer done()
 
-	var refused []roster.Refusal
-	q.Refuse = func(line int, err error) { refused = append(refused, roster.Refusal{Number: line, Err: err}) }
+	var refused []rosterfile.Refusal
+	q.Refuse = func(line int, err error) { refused = append(refused, rosterfile.Refusal{Number: line, Err: err}) }
 	content := io.NewSectionReader(bytes.NewReader(c.buf.Bytes()), 0, int64(c.buf.Len()))
 	file, err := punchfile.Read(c.ctx, content, storedFiles{a, c}, q.Options)
 	defer file.Close() //nolint:staticcheck // it must be closed after an error too
@@ -217,7 +217,7 @@ func (a *API) previewFile(c *call, wanted bool, file *punchfile.File, plan *punc
 
 // describe fills in the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
 // of overlaps stops too.
-func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, refused []roster.Refusal) {
+func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, refused []rosterfile.Refusal) {
 	w.Digest = plan.Digest()
 	w.Lacking = plan.Lacking
 	w.MoreLacking = plan.MoreLacking
@@ -231,10 +231,10 @@ func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, ref
 		o.Name = file.People.Name(o.Employee)
 		if plan.Stops() {
 			fault := &table.Error{Code: "overlap", Message: "the row overlaps a different one that was imported earlier; mode=replace replaces that one"}
-			refused = append(refused, roster.Refusal{Number: o.Line, Err: fault})
+			refused = append(refused, rosterfile.Refusal{Number: o.Line, Err: fault})
 		}
 	}
-	w.Refused = newWireRosterResult(&roster.Result{Refused: refused}, true).Refused
+	w.Refused = newWireRosterResult(&rosterfile.Result{Refused: refused}, true).Refused
 	for step := range plan.Steps() {
 		if step.Waits {
 			w.Undecided++

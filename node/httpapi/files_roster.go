@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -58,7 +59,7 @@ var ruleKinds = []roster.Kind{roster.Settings, roster.Schedules, roster.Holidays
 
 // importQuery is what a request says about its body.
 type importQuery struct {
-	roster.FileOptions
+	rosterfile.FileOptions
 	isJSON, rebuild, dryRun, impact bool
 }
 
@@ -215,11 +216,11 @@ func (c *call) answerImport(result *wireRosterResult, err error) (reply, error) 
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, result, jsontext.AllowInvalidUTF8(true))
 }
 
-func (c *call) importBody(store roster.Store, kind roster.Kind, q *importQuery) (roster.Result, error) {
+func (c *call) importBody(store rosterfile.Store, kind roster.Kind, q *importQuery) (rosterfile.Result, error) {
 	ctx := c.acting(c.ctx)
-	in, err := roster.Begin(ctx, store, roster.Change{Company: c.caller.Company, Rebuild: q.rebuild, DryRun: q.dryRun}, c.at)
+	in, err := rosterfile.Begin(ctx, store, roster.Change{Company: c.caller.Company, Rebuild: q.rebuild, DryRun: q.dryRun}, c.at)
 	if err != nil {
-		return roster.Result{}, err
+		return rosterfile.Result{}, err
 	}
 	in.MaxEntries = maxRosterEntries
 	in.MaxPINs = maxRosterPINs
@@ -230,8 +231,8 @@ func (c *call) importBody(store roster.Store, kind roster.Kind, q *importQuery) 
 }
 
 // onlyOwnPay reports whether every entry was refused because it would change the caller's own pay.
-func onlyOwnPay(r *roster.Result) bool {
-	other := func(e roster.Refusal) bool { return !errors.Is(e, change.ErrOwnPay) }
+func onlyOwnPay(r *rosterfile.Result) bool {
+	other := func(e rosterfile.Refusal) bool { return !errors.Is(e, change.ErrOwnPay) }
 	return r.Read > 0 && len(r.Refused) == r.Read && !slices.ContainsFunc(r.Refused, other)
 }
 
@@ -294,7 +295,7 @@ type wireRosterRefusal struct {
 	Fault  *table.Error `json:"fault,omitzero"`
 }
 
-func newWireRosterResult(r *roster.Result, dryRun bool) wireRosterResult {
+func newWireRosterResult(r *rosterfile.Result, dryRun bool) wireRosterResult {
 	w := wireRosterResult{
 		Read: r.Read, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, MoreWarnings: r.MoreWarnings, DryRun: dryRun, File: r.Report,
 		Holidays: r.Holidays, Causes: causesOf(r.Report, r.Causes),

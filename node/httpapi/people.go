@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -64,7 +65,7 @@ func (a *API) staffToday(c *call, list []people.Person) (attendance.Date, error)
 	if !slices.ContainsFunc(list, func(p people.Person) bool { return slices.ContainsFunc(p.Postings, near) }) {
 		return utc, nil
 	}
-	in, err := roster.Begin(c.ctx, a.store.Roster, roster.Change{Company: c.caller.Company}, c.at)
+	in, err := rosterfile.Begin(c.ctx, a.store.Roster, roster.Change{Company: c.caller.Company}, c.at)
 	return in.Change.Today, err
 }
 

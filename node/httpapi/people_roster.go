@@ -10,13 +10,14 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
 // Roster reads and stores who works when.
 type Roster interface {
-	roster.Store
+	rosterfile.Store
 	// RosterPage reads at the home of the company. It returns NotHome when the home is in another region.
 	RosterPage(ctx context.Context, home string, q roster.Query, look board.Look) (page roster.Page, age time.Duration, err error)
 	RosterPeople(ctx context.Context, home string, q roster.PeopleQuery, look board.Look) (list []roster.Person, age time.Duration, err error)
@@ -41,7 +42,7 @@ func (a *API) readRoster(c *call) (reply, error) {
 		return reply{}, err
 	}
 	names := []string{"cursor", "limit", "fresh"}
-	personal := roster.Columns[kind].Has("employee")
+	personal := rosterfile.Columns[kind].Has("employee")
 	if personal {
 		names = append(names, "employee", "team")
 	}

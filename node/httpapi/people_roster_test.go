@@ -13,13 +13,14 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
 // rosterOf is the roster of the people in memory. It stores no other entries than employees.
 type rosterOf struct {
-	roster.Store
+	rosterfile.Store
 	sheets *sheets
 	saved  []roster.Employee
 	change roster.Change

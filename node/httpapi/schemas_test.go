@@ -11,7 +11,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -23,7 +23,7 @@ func TestSchemasMatchTheGoTypes(t *testing.T) {
 	} {
 		wantSchema(t, name, mustDocument(t).Components.Schemas[name].Value, reflect.TypeOf(value))
 	}
-	for kind, columns := range roster.Columns {
+	for kind, columns := range rosterfile.Columns {
 		name := strings.ToUpper(string(kind[:1])) + strings.TrimSuffix(string(kind[1:]), "s") + "Entry"
 		wantMembers(t, name, mustDocument(t).Components.Schemas[name].Value, slices.Concat(columns.Required, columns.Optional))
 	}

@@ -26,7 +26,8 @@ const (
 var pinEncoding = base64.RawStdEncoding
 
 // validPIN rejects a PIN that cannot be entered on a terminal's keypad.
-func validPIN(pin string) error {
+// ValidatePIN returns an Invalid *punch.Error unless the text can be a PIN.
+func ValidatePIN(pin string) error {
 	if len(pin) < 4 || len(pin) > 12 || strings.Trim(pin, "0123456789") != "" {
 		return punch.InvalidField("pin", "must be 4 to 12 digits")
 	}
@@ -35,7 +36,7 @@ func validPIN(pin string) error {
 
 // HashPIN returns the argon2id hash of a PIN in its usual text form.
 func HashPIN(pin string) (string, error) {
-	if err := validPIN(pin); err != nil {
+	if err := ValidatePIN(pin); err != nil {
 		return "", err
 	}
 	salt := make([]byte, pinSalt)

@@ -1,10 +1,9 @@
 // Package roster says who works when: employees, badges, assignments, holidays and absences, and the versions of
-// schedules and settings. It validates these records and imports them from files. Package crdb stores them, and package
+// schedules and settings. It validates these records. Package rosterfile imports them from files, and package
 // attendance defines what the rules mean. DESIGN.md says which changes may affect past days.
 package roster
 
 import (
-	"context"
 	"net/mail"
 	"strings"
 	"time"
@@ -18,21 +17,22 @@ import (
 	"github.com/punchclock/punchclock/node/zone"
 )
 
-// Store stores rosters. Each call is one transaction, which also notes the dates that must be folded again. The outcomes
-// have the order of the entries. An error concerns the call as a whole.
-type Store interface {
-	SaveEmployees(ctx context.Context, c Change, list []Employee) ([]Outcome, error)
-	SaveBadges(ctx context.Context, c Change, list []Badge) ([]Outcome, error)
-	SaveAssignments(ctx context.Context, c Change, list []Assignment) ([]Outcome, error)
-	SaveHolidays(ctx context.Context, c Change, list []Holiday) ([]Outcome, error)
-	SaveAbsences(ctx context.Context, c Change, list []Absence) ([]Outcome, error)
-	SaveSchedules(ctx context.Context, c Change, list []attendance.Schedule) ([]Outcome, error)
-	SaveSettings(ctx context.Context, c Change, list []attendance.Settings) ([]Outcome, error)
-	// Settings returns all versions in their order, and the default ones for a company without any.
-	Settings(ctx context.Context, company string) ([]attendance.Settings, error)
-	// PINHashes returns the hashes of those employees that have one.
-	PINHashes(ctx context.Context, company string, employees []string) (map[string]string, error)
-}
+// Kind is a kind of entries in a roster. Each kind has its files, and its resource in the API.
+type Kind string
+
+// The kinds. Schedules and settings are JSON documents of node/attendance. The others are tables.
+const (
+	Employees   Kind = "employees"
+	Badges      Kind = "badges"
+	Assignments Kind = "assignments"
+	Holidays    Kind = "holidays"
+	Absences    Kind = "absences"
+	Schedules   Kind = "schedules"
+	Settings    Kind = "settings"
+)
+
+// Kinds are all kinds.
+var Kinds = []Kind{Employees, Badges, Assignments, Holidays, Absences, Schedules, Settings}
 
 // Change says which company's roster is changed, and with which options.
 type Change struct {
@@ -172,9 +172,10 @@ const maxJobsText = 4096
 const badgePrefix = "@@"
 
 // Validate returns an Invalid *punch.Error that names the first wrong field.
-func (e *Employee) Validate() error { return e.validate(true) }
+func (e *Employee) Validate() error { return e.ValidateWith(true) }
 
-func (e *Employee) validate(needsName bool) error {
+// ValidateWith is Validate for an entry that needs a name only if needsName is set.
+func (e *Employee) ValidateWith(needsName bool) error {
 	if err := validEmployee(e.ID); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
 )
@@ -89,7 +90,7 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 
-	in, err := roster.Begin(ctx, db, roster.Change{Company: c.Company, Rebuild: c.Rebuild, DryRun: c.DryRun}, time.Now())
+	in, err := rosterfile.Begin(ctx, db, roster.Change{Company: c.Company, Rebuild: c.Rebuild, DryRun: c.DryRun}, time.Now())
 	if err != nil {
 		return err
 	}
@@ -224,7 +225,7 @@ var notesOfParts = map[attendance.Part]string{
 	attendance.SwappedRestDay: ": a rest day, which is not paid",
 }
 
-func (c *holidayCountry) add(ctx context.Context, out io.Writer, in roster.Import, calendar string, days []holidays.Day) error {
+func (c *holidayCountry) add(ctx context.Context, out io.Writer, in rosterfile.Import, calendar string, days []holidays.Day) error {
 	rows := [][]string{{"calendar", "date", "name", "part"}}
 	for _, day := range days {
 		if day.Skipped != "" {
@@ -245,7 +246,7 @@ func (c *holidayCountry) add(ctx context.Context, out io.Writer, in roster.Impor
 	return firstRefusal(&result, err)
 }
 
-func firstRefusal(result *roster.Result, err error) error {
+func firstRefusal(result *rosterfile.Result, err error) error {
 	if err == nil && len(result.Refused) > 0 {
 		return result.Refused[0]
 	}
@@ -253,7 +254,7 @@ func firstRefusal(result *roster.Result, err error) error {
 }
 
 // putInEffect names the calendar in each version of the settings if --use is given, and otherwise says what is missing.
-func (c *holidayCountry) putInEffect(ctx context.Context, out io.Writer, in roster.Import, calendar string, versions []attendance.Settings) error {
+func (c *holidayCountry) putInEffect(ctx context.Context, out io.Writer, in rosterfile.Import, calendar string, versions []attendance.Settings) error {
 	for _, v := range versions {
 		if v.Calendar == calendar {
 			continue

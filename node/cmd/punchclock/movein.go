@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -73,7 +74,7 @@ func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendanc
 	if err != nil {
 		return result, err
 	}
-	err = c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, begun roster.Import) (_ roster.Result, err error) {
+	err = c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, begun rosterfile.Import) (_ rosterfile.Result, err error) {
 		in := &movein.Import{Roster: begun, Store: store.Of(begun.Store), By: access.Operator(board.ActorOf(ctx)), Options: options, Date: date}
 		result, err = read(in, ctx, c.File)
 		return result.Result, err

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -65,17 +66,17 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 	if err := printPresets(out, preset); err != nil {
 		return err
 	}
-	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in roster.Import) (roster.Result, error) {
+	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
 		versions, err := in.Store.Settings(ctx, c.Company)
 		if err != nil {
-			return roster.Result{}, err
+			return rosterfile.Result{}, err
 		}
 		from := in.Change.Today
 		if c.From != nil {
 			from = *c.From
 		}
 		if err := warnOfOwnRules(ctx, in.Store.(*crdb.DB), c.Company); err != nil {
-			return roster.Result{}, err
+			return rosterfile.Result{}, err
 		}
 		if len(preset.CalendarTiers) > 0 && !c.RatesByCalendar && !versions[len(versions)-1].RatesByCalendar {
 			fmt.Fprintln(os.Stderr, "warning: planned rest days and work beyond the standard week will earn no overtime; "+
@@ -95,7 +96,7 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 		}
 		text, err := json.Marshal(changed)
 		if err != nil {
-			return roster.Result{}, err
+			return rosterfile.Result{}, err
 		}
 		return in.JSON(ctx, roster.Settings, text)
 	})

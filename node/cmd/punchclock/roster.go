@@ -14,6 +14,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/files/movein"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -116,8 +117,8 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 	if err != nil {
 		return err
 	}
-	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in roster.Import) (roster.Result, error) {
-		if _, table := roster.Columns[kind]; !table {
+	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
+		if _, table := rosterfile.Columns[kind]; !table {
 			return readRules(ctx, in, kind, c.File)
 		}
 		// A file at the size limits keeps over 200 MB alive. Without a memory limit, the garbage collector would let the
@@ -128,7 +129,7 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 		bar := importBar(c.File, string(kind))
 		defer bar.Finish() //nolint:errcheck // a bar that cannot be drawn is no error of the import
 		in.Progress = func(n int64) { _ = bar.Set64(n) }
-		result, err := in.File(ctx, kind, c.File, roster.FileOptions{Options: options, Calendar: c.calendar})
+		result, err := in.File(ctx, kind, c.File, rosterfile.FileOptions{Options: options, Calendar: c.calendar})
 		if kind == roster.Employees && movein.HasBalances(result.Report, err) {
 			fmt.Fprintln(os.Stderr, "the file seems to have balances of leave; import those with: punchclock balance import")
 		}
@@ -141,7 +142,7 @@ const importMemory = 240 << 20
 
 // save runs an import and prints what happened to each entry.
 func (c *rostering) save(
-	ctx context.Context, out io.Writer, change roster.Change, read func(context.Context, roster.Import) (roster.Result, error),
+	ctx context.Context, out io.Writer, change roster.Change, read func(context.Context, rosterfile.Import) (rosterfile.Result, error),
 ) error {
 	ctx, db, done, err := c.begin(ctx)
 	if err != nil {
@@ -149,7 +150,7 @@ func (c *rostering) save(
 	}
 	defer done()
 	change.Rebuild = c.Rebuild
-	in, err := roster.Begin(ctx, db, change, time.Now())
+	in, err := rosterfile.Begin(ctx, db, change, time.Now())
 	if err != nil {
 		return err
 	}
@@ -187,13 +188,13 @@ func (c *rostering) save(
 const maxRules = 1 << 20
 
 // readRules imports schedules or settings.
-func readRules(ctx context.Context, in roster.Import, kind roster.Kind, file io.Reader) (roster.Result, error) {
+func readRules(ctx context.Context, in rosterfile.Import, kind roster.Kind, file io.Reader) (rosterfile.Result, error) {
 	text, err := io.ReadAll(io.LimitReader(file, maxRules+1))
 	if err == nil && len(text) > maxRules {
 		err = punch.Errorf(punch.TooLarge, "the file must have at most %d bytes", maxRules)
 	}
 	if err != nil {
-		return roster.Result{}, err
+		return rosterfile.Result{}, err
 	}
 	return in.JSON(ctx, kind, text)
 }
@@ -210,7 +211,7 @@ type settingsCommand struct {
 func (c *settingsCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.File != nil {
 		defer c.File.Close() //nolint:errcheck // it was only read
-		return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in roster.Import) (roster.Result, error) {
+		return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
 			return readRules(ctx, in, roster.Settings, c.File)
 		})
 	}

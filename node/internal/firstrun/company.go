@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -130,7 +131,7 @@ func addPerson(ctx context.Context, db *crdb.DB, company string, person roster.E
 			return err
 		}
 	}
-	in, err := roster.Begin(ctx, db, roster.Change{Company: company}, time.Now())
+	in, err := rosterfile.Begin(ctx, db, roster.Change{Company: company}, time.Now())
 	if err != nil {
 		return err
 	}

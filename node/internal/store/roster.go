@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/roster"
@@ -15,8 +16,8 @@ import (
 // Roster returns a store for imports that makes its changes as the given actor. ifMatch is checked only until a batch
 // changes something, because that batch also changes the version. A store that is not a *crdb.DB applies rules of its
 // own, and is returned as it is.
-func Roster(db roster.Store, by access.Actor, ifMatch etag.Condition) roster.Store {
-	nameStore, _ := db.(roster.NameStore)
+func Roster(db rosterfile.Store, by access.Actor, ifMatch etag.Condition) rosterfile.Store {
+	nameStore, _ := db.(rosterfile.NameStore)
 	if Of(db) == nil {
 		return db
 	}
@@ -35,8 +36,8 @@ func (m actorsMemory) RememberAnswers(ctx context.Context, company string, learn
 }
 
 type importer struct {
-	roster.Store
-	roster.NameStore
+	rosterfile.Store
+	rosterfile.NameStore
 	names.Handle
 	request change.Request
 }

@@ -15,11 +15,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 const (
@@ -52,7 +52,7 @@ type Store interface {
 // Import is the import of one file. A refused row does not stop the others. After an error the earlier batches stay
 // stored, and importing the file again leaves them unchanged.
 type Import struct {
-	Roster  roster.Import // from roster.Begin
+	Roster  rosterfile.Import // from roster.Begin
 	Store   Store
 	By      access.Actor
 	Options table.Options
@@ -71,7 +71,7 @@ type Method func(*Import, context.Context, io.Reader) (Result, error)
 
 // Result accounts for the rows of a file.
 type Result struct {
-	roster.Result
+	rosterfile.Result
 	// SavedAs is Drafts or Published for a rota with readable rows.
 	SavedAs string
 }
@@ -247,10 +247,10 @@ func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error
 	return Result{Result: in.result(r.Report())}, err
 }
 
-func (in *Import) result(report *table.Report) roster.Result {
+func (in *Import) result(report *table.Report) rosterfile.Result {
 	t := &in.tally
 	t.Sort()
-	r := roster.Result{
+	r := rosterfile.Result{
 		Read: t.Read(), Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes,
 		Planned: t.Planned, Report: report,
 	}
@@ -259,13 +259,13 @@ func (in *Import) result(report *table.Report) roster.Result {
 		refused = refused[:min(len(refused), table.MaxRefused)]
 	}
 	for _, line := range refused {
-		r.Refused = append(r.Refused, roster.Refusal{Number: line.Number, Err: line.Err})
+		r.Refused = append(r.Refused, rosterfile.Refusal{Number: line.Number, Err: line.Err})
 	}
 	for _, line := range t.Skipped {
-		r.Skipped = append(r.Skipped, roster.Refusal{Number: line.Number, Err: line.Err})
+		r.Skipped = append(r.Skipped, rosterfile.Refusal{Number: line.Number, Err: line.Err})
 	}
 	for _, w := range t.Warnings {
-		r.Warnings = append(r.Warnings, roster.Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message})
+		r.Warnings = append(r.Warnings, rosterfile.Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message})
 	}
 	return r
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/names"
@@ -15,7 +16,7 @@ import (
 )
 
 // cafe is a company that accepts every entry.
-type cafe struct{ roster.Store }
+type cafe struct{ rosterfile.Store }
 
 func (cafe) Everyone(context.Context, string) (*names.Index, error) {
 	people := new(names.Index)
@@ -49,7 +50,7 @@ func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan
 // understood returns what a dry run plans, refuses and warns of, or its error. An option is a date or an answer.
 func understood(ctx context.Context, read Method, file, options string) string {
 	today, _ := attendance.ParseDate("2026-12-31")
-	in := &Import{Store: cafe{}, Roster: roster.Import{Store: cafe{}, Change: roster.Change{DryRun: true, Today: today}}}
+	in := &Import{Store: cafe{}, Roster: rosterfile.Import{Store: cafe{}, Change: roster.Change{DryRun: true, Today: today}}}
 	for option := range strings.FieldsSeq(options) {
 		if date, err := attendance.ParseDate(option); err == nil {
 			in.Date = date

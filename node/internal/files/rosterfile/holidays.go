@@ -1,0 +1,126 @@
+package rosterfile
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/holidays"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// maxListedHolidays bounds the dates that a dry run lists. It is about ten years of China's calendar.
+const maxListedHolidays = 400
+
+func (in Import) importHolidays(ctx context.Context, from source) (Result, error) {
+	var listed []attendance.Holiday
+	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
+		outcomes, err := in.Store.SaveHolidays(ctx, c, list)
+		for i, outcome := range outcomes {
+			if c.DryRun && outcome.Err == nil && !list[i].Remove && len(listed) < maxListedHolidays {
+				listed = append(listed, list[i].Holiday)
+			}
+		}
+		return outcomes, err
+	}
+	key := func(h *roster.Holiday) []string { return []string{holidayKey(h)} }
+	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, tallied(save))
+	slices.SortStableFunc(listed, func(a, b attendance.Holiday) int { return cmp.Compare(a.Date, b.Date) })
+	result.Holidays = listed
+	return result, err
+}
+
+func holidayKey(h *roster.Holiday) string { return h.Calendar + " " + h.Date.String() }
+
+func (in Import) holiday(r row) (h roster.Holiday, err error) {
+	h.Calendar = norm.NFC.String(cmp.Or(r.Field("calendar"), in.calendar))
+	h.Name = r.Field("name")
+	h.Part = part(r)
+	if isFile := r.text == nil; isFile && r.Field("part") == "" && holidays.NamesMakeUpDay(h.Name) {
+		h.Part = attendance.AsFriday
+	}
+	if h.Remove, err = removes(r); err != nil {
+		return h, err
+	}
+	if h.Date, err = date("date", r.Field("date")); err != nil {
+		return h, err
+	}
+	if to := r.Field("to"); to != "" && to != h.Date.String() {
+		return h, punch.InvalidField("to", "%.64q may or may not be a holiday itself; give each date its own line, or ignore the column with --map to=", to)
+	}
+	if err := checkLength(r, 1, h.Part); err != nil {
+		return h, err
+	}
+	return h, h.Validate()
+}
+
+// holidays returns a parser that merges all holidays of one date into the first of their lines, because a calendar has
+// one entry for each date. It reads the whole source in advance, so that only the merged entry is ever stored and a
+// second import of the file changes nothing.
+func (in Import) holidays(from source) func(row) (roster.Holiday, error) {
+	type joined struct {
+		roster.Holiday
+		line int // 0 until the holiday is imported
+	}
+	dates := make(map[string]*joined)
+	for r := range from.all {
+		if r.err != nil {
+			continue
+		}
+		if h, err := in.holiday(r); err == nil && !h.Remove {
+			dates[holidayKey(&h)] = cmp.Or(dates[holidayKey(&h)], &joined{Holiday: h})
+			joinHolidays(&dates[holidayKey(&h)].Holiday, &h)
+		}
+	}
+	return func(r row) (roster.Holiday, error) {
+		h, err := in.holiday(r)
+		if err != nil || h.Remove {
+			return h, err
+		}
+		first := dates[holidayKey(&h)]
+		if first.Part.IsMakeUp() && h.Part != first.Part {
+			return h, punch.InvalidField("date", "%s is also the make-up working day %q; leave one of the two", h.Date, first.Name)
+		}
+		if first.line > 0 {
+			return h, skipped(fmt.Sprintf("%q is joined with the holiday of the same date in %s %d", h.Name, from.unit, first.line))
+		}
+		first.line = r.number
+		return first.Holiday, nil
+	}
+}
+
+// joinHolidays merges another entry of the same date into h. A make-up working day prevails, because calendars also list days such
+// as Valentine's Day that may coincide with it.
+func joinHolidays(h, other *roster.Holiday) {
+	switch {
+	case h.Part == other.Part:
+	case h.Part.IsMakeUp():
+		return
+	case other.Part.IsMakeUp():
+		*h = *other
+	default:
+		h.Part = attendance.Full
+	}
+	if both := h.Name + " / " + other.Name; len([]rune(both)) <= attendance.MaxLabel && !strings.Contains(" / "+h.Name+" / ", " / "+other.Name+" / ") {
+		h.Name = both
+	}
+}
+
+// markWorkingDay handles a row whose type says that it is worked. A list of all dates of a year says that of the ordinary
+// weekdays too, which need no entry.
+func markWorkingDay(r *row) error {
+	if d, err := attendance.ParseDate(r.Field("date")); err == nil && d.Weekday() != time.Saturday && d.Weekday() != time.Sunday {
+		return skipped("the line is an ordinary working day")
+	}
+	if !part(*r).IsMakeUp() {
+		r.cells = editedCells{r.cells, "part", string(attendance.AsFriday)}
+	}
+	return nil
+}

@@ -1,0 +1,281 @@
+// Package rosterfile imports the entries of a roster from tables, JSON and iCalendar files. It reads and checks the rows, and
+// leaves it to package change to decide what they do.
+package rosterfile
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/spreadsheet"
+	"github.com/punchclock/punchclock/node/zone"
+)
+
+// Columns are the columns of the tables. An entry in JSON has them as members.
+var Columns = map[roster.Kind]spreadsheet.Columns{
+	roster.Employees: {Required: []string{"employee"}, Optional: []string{"name", "team", "zone", "active_from", "active_to", "pin",
+		"email", "employment_gaps", "flexitime_balance", "flexitime_from", "site", "jobs", "site_from", "postings"}},
+	roster.Badges:      {Required: []string{"badge", "employee"}, Optional: []string{"from", "to", "remove"}},
+	roster.Assignments: {Required: []string{"employee", "schedule", "from"}, Optional: []string{"roster", "remove"}},
+	roster.Holidays:    {Required: []string{"calendar", "date", "name"}, Optional: []string{"part", "remove"}},
+	roster.Absences:    {Required: []string{"employee", "date", "kind"}, Optional: []string{"part", "id", "remove", "from", "to", "hours", "minutes"}},
+}
+
+// Import is one import into the roster of a company. Begin makes it.
+type Import struct {
+	Store  Store
+	Change roster.Change
+	// Zone is the company's time zone. It applies to the dates of employees who have no zone of their own.
+	Zone *time.Location
+	// Progress is called with the number of bytes of a table that have been read. It may be nil.
+	Progress func(bytes int64)
+	// MaxEntries and MaxPINs limit an import that must finish quickly. An import that exceeds either fails with TooLarge
+	// before anything is stored. 0 means no limit.
+	MaxEntries, MaxPINs int
+
+	calendar      string                // the calendar for holidays that name none
+	literalHalves bool                  // see edges
+	workplace     *attendance.Workplace // nil without sites and jobs
+}
+
+// Begin prepares an import. It reads the company's time zone, and sets Change.Today to the date of now in that zone.
+func Begin(ctx context.Context, store Store, c roster.Change, now time.Time) (Import, error) {
+	list, err := store.Settings(ctx, c.Company)
+	if err != nil {
+		return Import{}, err
+	}
+	current := list[0]
+	for _, s := range list {
+		if s.EffectiveFrom <= attendance.DateOf(now.UTC()) {
+			current = s
+		}
+	}
+	loc, err := zone.Load(current.Zone)
+	if err != nil {
+		return Import{}, err
+	}
+	c.Today = attendance.DateOf(now.In(loc))
+	return Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
+}
+
+// Refusal is an entry that was not imported, with the reason.
+type Refusal struct {
+	Number int // the line as an editor counts, or the place in a JSON list, from 1
+	Err    error
+	unit   string
+}
+
+func (r Refusal) Error() string {
+	return names.Printable(fmt.Sprintf("%s %d: %v", cmp.Or(r.unit, "line"), r.Number, r.Err))
+}
+
+// Unwrap returns the reason.
+func (r Refusal) Unwrap() error { return r.Err }
+
+// Result accounts for the entries of an import. Without an error Created, Changed, Unchanged, Refused and Skipped add up
+// to Read.
+type Result struct {
+	Read      int // lines with content below the header, or entries of a JSON list
+	Created   int
+	Changed   int
+	Unchanged int
+	Refused   []Refusal
+	Warnings  []Warning
+	// MoreWarnings counts the warnings beyond MaxWarnings.
+	MoreWarnings int
+	// Causes sums up all warnings, including those beyond MaxWarnings, by their Field.
+	Causes table.Causes
+	// Skipped are entries that need no import, such as a cancelled event.
+	Skipped []Refusal
+	// Report says how a table was understood. It is nil for other input.
+	Report *table.Report
+	// Planned describes the first changes of a dry run.
+	Planned []string
+	// Holidays are the first entries that a dry run of holidays has accepted, in the order of their dates.
+	Holidays []attendance.Holiday
+}
+
+// String says what happened to the entries.
+func (r *Result) String() string {
+	text := fmt.Sprintf("%d read: %d created, %d changed, %d unchanged, %d refused", r.Read, r.Created, r.Changed, r.Unchanged, len(r.Refused))
+	if len(r.Skipped) > 0 {
+		text += fmt.Sprintf(", %d skipped", len(r.Skipped))
+	}
+	if n := len(r.Warnings) + r.MoreWarnings; n > 0 {
+		text += fmt.Sprintf("; warnings: %d", n)
+	}
+	if r.MoreWarnings > 0 {
+		text += fmt.Sprintf(", of which the first %d are listed", len(r.Warnings))
+	}
+	return text
+}
+
+// JSON imports one entry or a list of entries. For the kinds that are tables, a member that an entry leaves out keeps its
+// stored value.
+func (in Import) JSON(ctx context.Context, kind roster.Kind, text jsontext.Value) (result Result, err error) {
+	ctx, end := in.startSpan(ctx, kind)
+	defer func() { end(&result, err) }()
+	if !text.IsValid() {
+		return Result{}, punch.Errorf(punch.Invalid, "the text must be JSON in UTF-8, and no member may appear twice")
+	}
+	return in.rows(ctx, kind, source{unit: "entry", bytes: noBytes, all: func(yield func(row) bool) {
+		for n, text := range entriesOf(text) {
+			r := row{number: n, text: text}
+			if columns, ok := Columns[kind]; ok {
+				r.cells, r.err = readMembers(r.text, columns)
+			}
+			if !yield(r) {
+				return
+			}
+		}
+	}})
+}
+
+// entriesOf yields the entries of valid JSON, numbered from 1. It does not build a slice, because the text could hold
+// millions of tiny values.
+func entriesOf(text jsontext.Value) iter.Seq2[int, jsontext.Value] {
+	return func(yield func(int, jsontext.Value) bool) {
+		// The caller has already checked the text for duplicate names.
+		d := jsontext.NewDecoder(bytes.NewBuffer(text), jsontext.AllowDuplicateNames(true))
+		if text.Kind() == jsontext.KindBeginArray {
+			_, _ = d.ReadToken() // the bracket
+		}
+		for n := 1; ; n++ {
+			if entry, err := d.ReadValue(); err != nil || !yield(n, entry) { // valid JSON fails only at its end
+				return
+			}
+		}
+	}
+}
+
+func noBytes() int64 { return 0 }
+
+// members are the members of an entry in JSON.
+type members map[string]string
+
+// Has reports whether the entry has a member.
+func (m members) Has(name string) bool {
+	_, ok := m[name]
+	return ok
+}
+
+// Field returns a member without the spaces around it.
+func (m members) Field(name string) string { return strings.TrimSpace(m[name]) }
+
+// readMembers decodes a JSON entry. It applies the same limits as to a row of a table, so it rejects oversized entries,
+// unknown members and control characters.
+func readMembers(entry jsontext.Value, columns spreadsheet.Columns) (m members, err error) {
+	if len(entry) > table.MaxRowBytes {
+		return nil, punch.Errorf(punch.Invalid, "an entry must have at most %d bytes", table.MaxRowBytes)
+	}
+	if err := json.Unmarshal(entry, &m); err != nil || m == nil {
+		return nil, punch.Errorf(punch.Invalid, "an entry must be a JSON object whose members are strings")
+	}
+	for _, name := range slices.Sorted(maps.Keys(m)) {
+		if !columns.Has(name) {
+			return nil, punch.InvalidField(strings.ToValidUTF8(name[:min(len(name), punch.MaxName)], ""), "is not a member; the members are %s", columns)
+		}
+		if err := usertext.CheckCharacters(name, m[name]); err != nil {
+			return nil, err
+		}
+	}
+	return m, nil
+}
+
+// row is one entry of the input before it is parsed.
+type row struct {
+	number  int
+	err     error // why it cannot be read
+	cells         // of a table
+	text    jsontext.Value
+	name    string   // the name beside the id of the employee, which the resolver checks
+	warning *Warning // a warning about the kind of absence, from the resolver
+	// otherPart marks a row that another request imports.
+	otherPart bool
+}
+
+type cells interface {
+	Has(column string) bool
+	Field(column string) string
+}
+
+// source is where entries come from.
+type source struct {
+	unit  string
+	all   iter.Seq[row] // may be read more than once
+	bytes func() int64
+}
+
+// rows imports all entries of a source. It wraps the source so that every pass over it resolves names and stops when ctx
+// ends.
+func (in Import) rows(ctx context.Context, kind roster.Kind, from source) (Result, error) {
+	var stopped error
+	all := from.all
+	names := in.newResolver(ctx, kind)
+	from.all = func(yield func(row) bool) {
+		for r := range all {
+			if stopped = ctx.Err(); stopped != nil {
+				return
+			}
+			if stopped = names.resolve(&r); stopped != nil || !yield(r) {
+				return
+			}
+		}
+	}
+	result, err := in.rowsOfKind(ctx, kind, from)
+	if err == nil && stopped != nil {
+		err = fmt.Errorf("stopped after %d entries; import them again: %w", result.Read, stopped)
+	}
+	return result, err
+}
+
+func (in Import) rowsOfKind(ctx context.Context, kind roster.Kind, from source) (Result, error) {
+	if in.Progress == nil {
+		in.Progress = func(int64) {}
+	}
+	if err := in.checkSize(kind, from); err != nil {
+		return Result{}, err
+	}
+	join := func(key ...string) []string { return []string{strings.Join(key, " ")} }
+	s := in.Store
+	switch kind {
+	case roster.Employees:
+		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*roster.Employee) []string { return nil }, tallied(in.saveEmployees))
+	case roster.Badges:
+		// A badge without a start date also stands for its employee in all past punches.
+		key := func(b *roster.Badge) []string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
+		return importRows(ctx, in, from, one(in.badge), key, tallied(s.SaveBadges))
+	case roster.Assignments:
+		key := func(a *roster.Assignment) []string { return join(a.Employee, a.From.String(), a.Roster) }
+		return importRows(ctx, in, from, one(in.assignment), key, tallied(s.SaveAssignments))
+	case roster.Holidays:
+		return in.importHolidays(ctx, from)
+	case roster.Absences:
+		lengths := &lengthCheck{in: in, stated: make(map[roster.Absence]statedLength)}
+		return importRows(ctx, in, from, lengths.parse, absenceKeys, lengths.save)
+	case roster.Schedules:
+		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
+		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
+		return importRows(ctx, in, from, one(parse), key, tallied(s.SaveSchedules))
+	case roster.Settings:
+		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
+		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, tallied(s.SaveSettings))
+	default:
+		return Result{}, punch.Errorf(punch.NotFound, "there are no roster records of the kind %s", kind)
+	}
+}

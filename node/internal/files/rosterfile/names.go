@@ -1,0 +1,49 @@
+package rosterfile
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// withoutIDs returns the schema for a file of employees that has names but no ids. It drops the column of ids, and accepts
+// "Employee" as a heading of the column of names.
+func withoutIDs(schema table.Schema) table.Schema {
+	schema.Columns = slices.DeleteFunc(slices.Clone(schema.Columns), func(c table.Column) bool { return c.Name == "employee" })
+	for i, c := range schema.Columns {
+		if c.Name == "name" {
+			schema.Columns[i].Fallback = slices.Concat(c.Fallback, words("employee, mitarbeiter, empleado"))
+		}
+	}
+	schema.Check = needName
+	return schema
+}
+
+// latin replaces the letters that table.Fold does not reduce to ASCII, in the same way as the form for adding a person
+// does.
+var latin = strings.NewReplacer("ø", "o", "ł", "l")
+
+// namedCells wraps a row of a file without ids, and derives the employee's id from the name. The id depends on nothing
+// else, so a second import adds nobody twice.
+type namedCells struct{ cells }
+
+func (c namedCells) Field(column string) string {
+	if column != "employee" {
+		return c.cells.Field(column)
+	}
+	name := strings.Fields(strings.ToLower(strings.ReplaceAll(fullName(row{cells: c.cells}), "-", " ")))
+	var folded []string
+	for _, word := range name {
+		if word = latin.Replace(table.Fold(word)); word != "" {
+			folded = append(folded, word)
+		}
+	}
+	if id := strings.Join(folded, "."); punch.ValidEmployee(id) {
+		return id
+	}
+	return fmt.Sprintf("p%.6x", sha256.Sum256([]byte(strings.Join(name, " "))))
+}

@@ -1,0 +1,165 @@
+package rosterfile
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// resolver turns the names that people write into employee ids and kinds of absence. It reads each list from the store
+// only when it is first needed, so a file with plain ids causes no reads.
+type resolver struct {
+	kind        roster.Kind
+	people      func() *names.Index
+	setUp, used func() []string // the kinds of absence that are configured, and those that absences already have
+	err         error           // the first error of a read, which ends the import
+}
+
+// newResolver returns nil if entries of this kind name no employee, or if the store cannot look up names.
+func (in Import) newResolver(ctx context.Context, kind roster.Kind) *resolver {
+	store := names.StoreOf(in.Store)
+	if store == nil || !Columns[kind].Has("employee") {
+		return nil
+	}
+	v := &resolver{kind: kind}
+	v.people = readOnce(ctx, in.Change.Company, store.Everyone, &v.err)
+	v.setUp = readOnce(ctx, in.Change.Company, store.LeaveKinds, &v.err)
+	v.used = readOnce(ctx, in.Change.Company, store.UsedKinds, &v.err)
+	return v
+}
+
+func readOnce[T any](ctx context.Context, company string, read func(context.Context, string) (T, error), failed *error) func() T {
+	return sync.OnceValue(func() T {
+		value, err := read(ctx, company)
+		*failed = cmp.Or(*failed, err)
+		return value
+	})
+}
+
+type resolvedCells struct {
+	cells
+	employee, kind string
+}
+
+func (c resolvedCells) Field(column string) string {
+	switch column {
+	case "employee":
+		return c.employee
+	case "kind":
+		return c.kind
+	}
+	return c.cells.Field(column)
+}
+
+// resolve replaces the employee and the kind of absence in a row. It records a problem with the row itself in r.err, and
+// returns an error only if reading from the store has failed.
+func (v *resolver) resolve(r *row) error {
+	if v == nil || r.err != nil {
+		return nil //nolint:nilerr // the row keeps it
+	}
+	c := resolvedCells{cells: r.cells}
+	c.employee, r.err = v.employee(*r)
+	if r.err == nil && r.name != "" {
+		if err := v.people().CheckName(c.employee, r.name); err != nil {
+			r.err = table.Contradicts("name", r.name, err)
+		}
+	}
+	c.kind, r.warning = v.absenceKind(r.Field("kind"))
+	r.cells = c
+	if r.Field("remove") == "yes" {
+		r.warning = nil
+	}
+	return v.err
+}
+
+func (v *resolver) employee(r row) (string, error) {
+	text := r.Field("employee")
+	switch whole := names.Whole(text); {
+	case v.kind != roster.Employees && !r.Has("employee"):
+		text = fullName(r)
+	case whole != text:
+		// An id such as 1042.0 is usually 1042 after a spreadsheet has treated it as a number. It is kept as written if
+		// the roster has it, or if it comes from JSON, which has passed through no spreadsheet, and the roster lacks the
+		// short form.
+		if v.people().Has(text) || (r.text != nil && !v.people().Has(whole)) {
+			return text, nil
+		}
+		return whole, nil
+	case v.kind == roster.Employees || punch.ValidEmployee(text): // an unknown id may be imported later
+		return text, nil
+	}
+	if text == "" {
+		return "", nil
+	}
+	id, err := v.people().Find(text)
+	switch {
+	case err == nil:
+		return id, nil
+	case r.text != nil && errors.Is(err, names.ErrUnknown):
+		return text, nil // validation will refuse it as a malformed id
+	}
+	return "", &table.Error{Code: "unknown_person", Column: "employee", Value: fmt.Sprintf("%.64s", text), Message: fmt.Sprintf("employee: %.64q %v", text, err)}
+}
+
+// absenceKind returns the kind of absence that a text names, with a warning if it is not a configured leave type. A text
+// that stored absences already use as their kind keeps its spelling, because payroll's columns and layouts depend on it.
+func (v *resolver) absenceKind(text string) (string, *Warning) {
+	if text == "" || text == "sick" || slices.Contains(v.setUp(), text) {
+		return text, nil
+	}
+	if plain := singleSpaced(text); plain != text && !slices.Contains(v.used(), text) {
+		return v.absenceKind(plain)
+	}
+	kind, known := meantKind(singleSpaced(text), v.setUp(), v.used())
+	used := slices.Contains(v.used(), text)
+	if known && !used {
+		return kind, nil
+	}
+	counted := ledger.TypeOf(text, []string{kind}) == kind
+	if used && (!known || counted) {
+		return text, nil
+	}
+	w := &Warning{Field: "kind", Suggestion: names.Suggest(kind, v.setUp())}
+	if used {
+		kind = text
+	}
+	w.Detail = fmt.Sprintf("kind %.64q is not among the leave types (%s), so it counts against no allowance, "+
+		"and is paid unless the settings list it as unpaid", kind, strings.Join(v.setUp(), ", "))
+	if w.Suggestion != "" {
+		w.Detail += fmt.Sprintf("; did you mean %q?", w.Suggestion)
+	}
+	return kind, w
+}
+
+// meantKind returns the kind that a text most likely means, and whether the company has that kind. The company's own
+// kinds take precedence over the standard ones.
+func meantKind(text string, setUp, used []string) (kind string, known bool) {
+	folded := names.Fold(text)
+	if i := slices.IndexFunc(setUp, func(k string) bool { return names.Fold(singleSpaced(k)) == folded }); i >= 0 {
+		return setUp[i], true
+	}
+	for _, standard := range ledger.KindsNamed(text) {
+		if standard == "sick" || slices.Contains(setUp, standard) {
+			return standard, true
+		}
+		kind = cmp.Or(kind, standard)
+	}
+	// A standard kind stays if the text is its id or if absences have it already, because payroll may expect its column.
+	if meant := ledger.TypeMeant(text, setUp); meant != "" && text != kind && !slices.Contains(used, kind) {
+		return meant, true
+	}
+	return cmp.Or(kind, text), false
+}
+
+// singleSpaced replaces no-break spaces and runs of spaces, which a reader cannot tell from a single space.
+func singleSpaced(text string) string { return strings.Join(strings.Fields(text), " ") }

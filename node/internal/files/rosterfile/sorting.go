@@ -1,0 +1,196 @@
+package rosterfile
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/node/roster"
+)
+
+// sortingStore is what node/crdb offers for files that sort their rows into kinds. With another program's Store, an
+// import asks the same questions but remembers no answers.
+type sortingStore interface {
+	names.Store
+	table.Memory
+	WithLastDay(ctx context.Context, company string) ([]string, error)
+	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
+}
+
+func (in Import) sortingStore() sortingStore {
+	store, _ := names.StoreOf(in.Store).(sortingStore)
+	return store
+}
+
+// sortedRows applies what the sorting columns of a file say to its rows.
+type sortedRows struct {
+	kind     roster.Kind
+	calendar string
+	ended    []string        // the employees who have a stored last day, in order
+	timed    bool            // see splitMoments
+	remarks  []table.Witness // the unused columns of a list of holidays
+}
+
+// sort settles what the sorting columns of a file mean, or returns the questions as a *table.Error.
+func (in Import) sort(ctx context.Context, kind roster.Kind, r *table.Reader) (*sortedRows, error) {
+	sorters, err := in.sorters(ctx, kind, r)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.Sort(ctx, sorters...); err != nil {
+		return nil, err
+	}
+	rows := &sortedRows{kind: kind, calendar: in.calendar}
+	if kind == roster.Holidays {
+		rows.remarks = r.Witnesses(func(string) bool { return true })
+	}
+	hasLeavers := slices.ContainsFunc(r.Report().Questions, func(q table.Question) bool {
+		return slices.ContainsFunc(q.Values, func(v table.Value) bool { return v.Meaning == meansLeft })
+	})
+	if store := in.sortingStore(); store != nil && hasLeavers {
+		rows.ended, err = store.WithLastDay(ctx, in.Change.Company)
+		slices.Sort(rows.ended)
+	}
+	return rows, err
+}
+
+func (in Import) sorters(ctx context.Context, kind roster.Kind, r *table.Reader) ([]table.Sorter, error) {
+	switch kind {
+	case roster.Employees:
+		return in.employeeSorters(r), nil
+	case roster.Badges:
+		return []table.Sorter{badgeSorter(r)}, nil
+	case roster.Assignments:
+		return []table.Sorter{assignmentSorter(r)}, nil
+	case roster.Holidays:
+		return in.holidaySorters(r), nil
+	default:
+		v := in.newResolver(ctx, kind)
+		if v == nil {
+			return absenceSorters(r, nil), nil
+		}
+		return append(absenceSorters(r, v.setUp()), kindSorter(r, v)), v.err
+	}
+}
+
+// remember stores the new answers of an import that was no dry run.
+func (in Import) remember(ctx context.Context, learned []table.Answer) error {
+	store := in.sortingStore()
+	if store == nil || in.Change.DryRun || len(learned) == 0 {
+		return nil
+	}
+	if err := store.RememberAnswers(ctx, in.Change.Company, learned); err != nil {
+		return fmt.Errorf("the rows are imported, but the answers are not remembered; import the file again: %w", err)
+	}
+	return nil
+}
+
+// editedCells gives a column another value, or hides the column if that value is empty.
+type editedCells struct {
+	cells
+	column, value string
+}
+
+func (c editedCells) Has(column string) bool {
+	if column == c.column {
+		return c.value != ""
+	}
+	return c.cells.Has(column)
+}
+
+func (c editedCells) Field(column string) string {
+	if column == c.column {
+		return c.value
+	}
+	return c.cells.Field(column)
+}
+
+// apply edits the cells of a readable row, or returns why the row is skipped or refused.
+func (s *sortedRows) apply(r *row, line *table.Row) error {
+	switch {
+	case s.kind == roster.Employees:
+		return s.employee(r, line)
+	case s.kind == roster.Holidays:
+		meaning := line.Means(holidayKindTopic + s.calendar)
+		if slices.ContainsFunc(s.remarks, func(w table.Witness) bool { return saysWorked(w.In(line)) }) {
+			meaning = meansWorked
+		}
+		switch meaning {
+		case meansImport, meansSkip:
+		case meansWorked:
+			if err := markWorkingDay(r); err != nil {
+				return err
+			}
+		default:
+			r.cells = editedCells{r.cells, "part", meaning}
+		}
+		// Another region's row must not remove this calendar's holiday either.
+		if err := skipMarked(line, holidayPlaceTopic+s.calendar); err != nil {
+			return err
+		}
+		if meaning == meansWorked {
+			return nil
+		}
+	case s.kind == roster.Absences:
+		r.cells = splitMoments(r.cells, s.timed)
+	case s.kind == roster.Badges && r.Field("to") != "":
+		return nil // a lost badge still accounts for the punches until its last day
+	}
+	for _, topic := range []string{absenceKindTopic, absencePayTopic} {
+		if kind, ok := strings.CutPrefix(line.Means(topic), meansKind); ok {
+			r.cells = editedCells{r.cells, "kind", kind}
+		}
+	}
+	if r.Field("remove") == "yes" {
+		return nil
+	}
+	if meaning, value := line.MeansBy(absenceTopic); meaning == meansUnknown {
+		return punch.InvalidField("status", "must be approved, pending, rejected or cancelled, is %.64q; correct it, or explain it with --means", value)
+	}
+	return skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar)
+}
+
+func skipMarked(line *table.Row, topics ...string) error {
+	for _, topic := range topics {
+		if meaning, value := line.MeansBy(topic); meaning == meansSkip {
+			return skipped(fmt.Sprintf("the line is marked %q; if it was imported earlier, delete it with yes in the column remove", value))
+		}
+	}
+	return nil
+}
+
+var isWorkedWord = table.OneOf(workedWords...)
+
+// saysWorked reports whether a remark marks a date of a list of holidays as a make-up working day.
+func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark) }
+
+func (s *sortedRows) employee(r *row, line *table.Row) error {
+	if site := line.Means(siteTopic); site != "" {
+		r.cells = editedCells{r.cells, "site", site}
+	}
+	if job := line.Means(jobTopic); job != "" {
+		r.cells = editedCells{r.cells, "jobs", job}
+	}
+	meaning, value := line.MeansBy(employmentTopic)
+	if meaning == meansSkip {
+		return skipped(fmt.Sprintf("the line is marked %q", value))
+	}
+	if meaning != meansLeft || r.Field("active_to") != "" {
+		return nil
+	}
+	// A last day decides holiday pay and the leave that is owed, so it is never made up.
+	if _, ended := slices.BinarySearch(s.ended, names.Whole(r.Field("employee"))); !ended {
+		return &table.Error{Code: "needs_last_day", Column: "active_to", Value: value, Message: fmt.Sprintf(
+			"active_to: the person is marked %q, but has no last day; enter it, or give that value the meaning skip or employed with --means", value)}
+	}
+	// The stored employment stays, because a start without an end would take the person back.
+	for _, column := range []string{"active_from", "active_to", "employment_gaps"} {
+		r.cells = editedCells{r.cells, column, ""}
+	}
+	return nil
+}
