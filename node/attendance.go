@@ -70,10 +70,10 @@ func (n *Node) observer() batcher.Observer {
 	return n.folder
 }
 
-// corrected returns the function to which the API reports stored corrections, or nil if the node does not fold.
+// corrected returns the function to which the API reports stored corrections. It does nothing if the node does not fold.
 func (n *Node) corrected() func(region.Name, string, *timesheet.Entry) {
 	if !n.cfg.Fold {
-		return nil
+		return func(region.Name, string, *timesheet.Entry) {}
 	}
 	return n.folder.Corrected
 }

@@ -423,9 +423,11 @@ func (n *Node) startPublic(ctx context.Context) error {
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "",
 	}, httpapi.Deps{
-		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, ResendSince: n.db.ResendSince, Arrival: listener.Arrival, Full: n.dispatch.Full, Recorder: n.dispatch, Reader: reads, Auth: n.verifier, Cluster: n.cluster,
-		Homes: homesWithStates{reads, n.directory}, Attendance: n.db, Timesheet: n.db, Corrected: n.corrected(), Settle: n.folder.Settle, Roster: n.db, Sessions: n.db, Contacts: n.sources, Feed: n.feed, Exports: n.db, Pages: pages,
-		Leavers: n.startLeavers(ctx, reads), App: n.db, Providers: n.providers, Forwarder: n.forwarder, SignIn: n.signIn, Sealer: n.sealer, Withholds: n.placement.Withholds,
+		Recorder: n.dispatch, Full: n.dispatch.Full, Reader: reads, Imports: n.db, Contacts: n.sources, ResendSince: n.db.ResendSince,
+		Store: n.db, Homes: homesWithStates{reads, n.directory}, Corrected: n.corrected(), Settle: n.folder.Settle, Feed: n.feed, Sealer: n.sealer,
+		Auth: n.verifier, Leavers: n.startLeavers(ctx, reads), Providers: n.providers, SignIn: n.signIn, Pages: pages,
+		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, Arrival: listener.Arrival,
+		Cluster: n.cluster, Forwarder: n.forwarder, Withholds: n.placement.Withholds,
 		Ready: n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
 		Clock: n.clock, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider,
 	})

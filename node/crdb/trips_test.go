@@ -12,14 +12,12 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -138,7 +136,21 @@ func (a *tripsAPI) check(err error) {
 	}
 }
 
-func newTripsAPI(s *testStore, adjust ...func(*httpapi.Deps)) *tripsAPI {
+// NewAPI makes the public API. Package httpapi imports this one, so only an external test file can import it: api_test.go sets the
+// variable.
+var NewAPI func(APIParts) (handler http.Handler, stop func(), err error)
+
+// APIParts are the dependencies of the API that are real in these tests.
+type APIParts struct {
+	DB     *DB
+	Reads  dispatch.Reads
+	Feed   *feed.Feed
+	SignIn *signin.Service
+	Settle func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled
+	Auth   *tripsAPI
+}
+
+func newTripsAPI(s *testStore) *tripsAPI {
 	company, now := s.company("us-east"), time.Now()
 	recent, old := s.item(company, "us-east", "anna"), s.item(company, "us-east", "anna")
 	recent.Sender.Subject = "anna"
@@ -166,8 +178,8 @@ func newTripsAPI(s *testStore, adjust ...func(*httpapi.Deps)) *tripsAPI {
 	ways, err := signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
 		signin.Deps{Database: db, Mail: new(signin.Mail), Mixed: never, Log: deps.Log})
 	a.check(err)
-	parts := httpapi.Deps{
-		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Feed: changes, SignIn: ways,
+	api, stop, err := NewAPI(APIParts{
+		DB: db, Reads: reads, Feed: changes, SignIn: ways, Auth: a,
 		Settle: func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
 			err := days.Run(s.ctx, Present{db}) // as in a node, without the request's memo
 			if punch.CodeOf(err) == punch.Unavailable {
@@ -176,15 +188,9 @@ func newTripsAPI(s *testStore, adjust ...func(*httpapi.Deps)) *tripsAPI {
 			a.check(err)
 			return timesheet.Settled{Done: true}
 		},
-		Auth: a, Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster), Ready: func() bool { return true }, Draining: never, ClockWrong: never,
-		Clock: time.Now, Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer,
-	}
-	for _, change := range adjust {
-		change(&parts)
-	}
-	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, parts)
+	})
 	a.check(err)
-	s.tb.Cleanup(api.Close)
+	s.tb.Cleanup(stop)
 	a.handler, a.counted = api, db
 	return a
 }

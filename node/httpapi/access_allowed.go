@@ -14,7 +14,7 @@ func (a *API) allowed(c *call, look board.Look, employees ...string) (*change.Al
 	if len(unplaced) == 0 {
 		return allowed, nil
 	}
-	return allowed, a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	return allowed, a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		members, err := a.store.Members(c.ctx, home, c.caller.Company, unplaced, look)
 		maps.Copy(allowed.Members, members)
 		return err

@@ -18,12 +18,18 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Leavers refuses callers whose employment has ended.
+// Leavers refuses callers whose employment has ended, and knows the teams of managers.
 type Leavers interface {
 	// Check may read the database.
 	Check(ctx context.Context, caller auth.Identity, now time.Time) error
 	// CheckPunch must not block. It allows a leaver's punches from the time of the employment.
 	CheckPunch(caller auth.Identity, r punch.Request, now time.Time) error
+	// CheckToken must not block. It refuses a signed token from an earlier employment.
+	CheckToken(caller auth.Identity, token string) error
+	// Team returns the team to which the roster limits a manager, or "".
+	Team(ctx context.Context, caller auth.Identity) (string, error)
+	// Changed says that this node has changed a company's roles, so that what is cached about them is outdated.
+	Changed(company string)
 }
 
 // checkEmployed refuses a caller whose employment has ended, except for the actions that a phone needs to deliver its
@@ -49,7 +55,7 @@ func (a *API) applyRoster(c *call) error {
 	if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {
 		return err
 	}
-	if err := a.store.formerTokens.CheckToken(c.caller, bearer(c.r)); err != nil {
+	if err := a.deps.Leavers.CheckToken(c.caller, bearer(c.r)); err != nil {
 		return err
 	}
 	if err := a.limitToTeam(ctx, c); err != nil {
@@ -63,7 +69,7 @@ func (a *API) limitToTeam(ctx context.Context, c *call) error {
 	if !c.by().FollowsRosterTeam(bearer(c.r)) {
 		return nil
 	}
-	team, err := a.store.teams.Team(ctx, c.caller)
+	team, err := a.deps.Leavers.Team(ctx, c.caller)
 	c.caller.Team = cmp.Or(team, c.caller.Team)
 	return err
 }
@@ -86,7 +92,7 @@ func (a *API) authorizePunch(c *call, r punch.Request) error {
 	if err := a.deps.Leavers.CheckPunch(c.caller, r, c.at); err != nil {
 		return err
 	}
-	return a.store.formerTokens.CheckToken(c.caller, bearer(c.r))
+	return a.deps.Leavers.CheckToken(c.caller, bearer(c.r))
 }
 
 // mayReport reports whether a request counts as a contact of its sources. Only callers that may punch for other people
@@ -133,7 +139,7 @@ func (a *API) authorizeFor(c *call, employee string) error {
 
 // member reads an employee of the roster. An employee outside the roster has no team.
 func (a *API) member(c *call, employee string) (m board.Member, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		m, _, err = a.store.Member(c.ctx, home, c.caller.Company, employee)
 		return err
 	})

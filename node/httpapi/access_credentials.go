@@ -37,7 +37,7 @@ func (a *API) listKeys(c *call) (reply, error) {
 
 func (a *API) answerCredentials(c *call, q credential.Query) (reply, error) {
 	var page credential.Page
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		page, err = a.store.Credentials(c.ctx, home, q)
 		return err
 	})

@@ -73,7 +73,7 @@ func (a *API) readRoles(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var g access.Grant
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		g, err = a.store.RolesOf(c.ctx, home, c.caller.Company, employee)
 		return err
 	})
@@ -100,7 +100,7 @@ func (a *API) setRoles(c *call) (reply, error) {
 	if _, err := a.apply(c, roster.Change{}, change.Roles{Employee: employee, Grant: g, Maker: maker}); err != nil {
 		return reply{}, err
 	}
-	a.store.teams.Changed(c.caller.Company)
+	a.deps.Leavers.Changed(c.caller.Company)
 	// After a restore the company may have been waiting for this person alone, who is no longer an owner. The read ends such a
 	// wait, and so does any later one if it fails.
 	_, _ = a.store.DueReview(c.ctx, c.caller.Company, "")

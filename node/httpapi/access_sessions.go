@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"slices"
 	"time"
@@ -14,18 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
-
-// Sessions stores one-time codes and the sessions that devices get for them. Each change is written to the audit log
-// under the actor of its context. Codes and tokens are passed as digests.
-type Sessions interface {
-	AddCode(ctx context.Context, code string, s enrol.Session) error
-	// BeginSession redeems a code by attaching the token to its session. It returns NotFound if the code is not valid.
-	BeginSession(ctx context.Context, code, token string) (enrol.Session, error)
-	// EndSession ends the session of a token, if there is one.
-	EndSession(ctx context.Context, token string) error
-	// EndSessions ends all sessions and codes of a subject.
-	EndSessions(ctx context.Context, company, role, subject string) (ended int, err error)
-}
 
 const (
 	// codesPerSecond and codesAtOnce are the rate and the burst of attempts to redeem codes on this node. The burst lets
@@ -78,7 +65,7 @@ func (a *API) beginSession(c *call) (reply, error) {
 	if !a.codes.Allow() {
 		return reply{}, c.noSlot(punch.RateLimited, time.Second, "too many codes are tried at this node; try again")
 	}
-	s, err := a.store.redeemCode(c.ctx, code, token, access.Platform(c.r.UserAgent()))
+	s, err := a.store.BeginSessionOn(c.ctx, code, token, access.Platform(c.r.UserAgent()))
 	if err != nil {
 		return reply{}, err
 	}
@@ -175,11 +162,11 @@ func (a *API) endSessions(c *call) (reply, error) {
 }
 
 func (a *API) revoke(c *call, out access.SignOut) (w wireEnded, err error) {
-	w.Ended, err = a.store.signOut(c.ctx, c.by(), c.caller.Company, out)
+	w.Ended, err = a.store.RevokeAs(c.ctx, c.by(), c.caller.Company, out)
 	if err != nil || !out.EndsManager() {
 		return w, err
 	}
-	list, err := a.store.enrolledBy(c.ctx, c.caller.Company, out.Subject)
+	list, err := a.store.EnrolledBy(c.ctx, c.caller.Company, out.Subject)
 	list = access.WithoutKeys(list)
 	for _, s := range list[:min(len(list), maxEnrolled)] {
 		w.Enrolled = append(w.Enrolled, wireEnrolled{s.Role, s.Subject})

@@ -1,10 +1,8 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -13,81 +11,17 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// sessions keeps sessions in memory, by the digests of their codes. Tests of node/crdb show the same of the database.
-type sessions struct {
-	mu     sync.Mutex
-	byCode map[string]*enrol.Session
-	fail   func() error
-}
+// withRealClock is for tests of codes, which expire by the database's clock.
+func withRealClock(_ *Config, d *Deps) { d.Clock = time.Now }
 
-func newSessions() *sessions {
-	return &sessions{byCode: make(map[string]*enrol.Session), fail: func() error { return nil }}
-}
-
-// AddCode implements Sessions.
-func (s *sessions) AddCode(_ context.Context, code string, session enrol.Session) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.byCode[code] = &session
-	return s.fail()
-}
-
-// BeginSession implements Sessions.
-func (s *sessions) BeginSession(_ context.Context, code, token string) (enrol.Session, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	found := s.byCode[code]
-	if found == nil || (found.Token != "" && found.Token != token) {
-		return enrol.Session{}, punch.Errorf(punch.NotFound, "this code does not hold")
-	}
-	found.Token = token
-	return *found, s.fail()
-}
-
-// EndSession implements Sessions.
-func (s *sessions) BeginSessionOn(ctx context.Context, code, token, _ string) (enrol.Session, error) {
-	return s.BeginSession(ctx, code, token)
-}
-
-func (s *sessions) EndSession(_ context.Context, token string) error {
-	_, err := s.end(func(session *enrol.Session) bool { return session.Token == token })
-	return err
-}
-
-// EndSessions implements Sessions.
-func (s *sessions) EndSessions(_ context.Context, company, role, subject string) (int, error) {
-	return s.end(func(session *enrol.Session) bool {
-		return session.Company == company && session.Role == role && session.Subject == subject
-	})
-}
-
-func (s *sessions) end(chosen func(*enrol.Session) bool) (ended int, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for code, session := range s.byCode {
-		if chosen(session) {
-			delete(s.byCode, code)
-			ended++
-		}
-	}
-	return ended, s.fail()
-}
-
-// ChangedSessions implements auth.SessionStore.
-func (s *sessions) ChangedSessions(context.Context, time.Duration, int) ([]enrol.Session, error) {
-	return nil, nil
-}
-
-// FindSessions implements auth.SessionStore.
-func (s *sessions) FindSessions(_ context.Context, tokens []string) (list []enrol.Session, _ error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, session := range s.byCode {
-		if session.Token == tokens[0] {
-			list = append(list, *session)
-		}
-	}
-	return list, nil
+// addCode returns a new one-time code of an employee.
+func (s *shop) addCode(employee string) string {
+	s.tb.Helper()
+	code := enrol.NewCode()
+	digest, _ := enrol.CodeDigest(code)
+	ends := punch.Microseconds(time.Now().Add(time.Hour))
+	s.must(s.store.AddCode(s.tb.Context(), digest, enrol.Session{Company: s.id, Role: "employee", Subject: employee, CodeEnds: ends, Ends: ends}))
+	return code
 }
 
 // mustSignIn returns the Authorization header of a new session.
@@ -113,10 +47,10 @@ func (h *harness) mustSignIn(tb testing.TB, role, subject string) string {
 }
 
 func TestACodeSignsIn(t *testing.T) {
-	h := newHarness(t)
+	h := newShop(t).serve(t, withRealClock)
 	anna := h.mustSignIn(t, "employee", "anna")
 	for employee, want := range map[string]int{"anna": http.StatusCreated, "ben": http.StatusForbidden} {
-		body := `{"id":"` + idAt(0) + `","employee":"` + employee + `","kind":"in"}`
+		body := `{"id":"` + punch.NewID().String() + `","employee":"` + employee + `","kind":"in"}`
 		if got := h.send(t, request{method: "POST", path: "/v1/punches", authorization: anna, body: body}); got.status != want {
 			t.Errorf("anna's punch for %s was answered %d %s, want %d", employee, got.status, got.body, want)
 		}
@@ -127,7 +61,7 @@ func TestACodeSignsIn(t *testing.T) {
 }
 
 func TestOnlyOperatorsMakeCodesForPayroll(t *testing.T) {
-	h := newHarness(t)
+	h := newShop(t).serve(t, withRealClock)
 	for role, want := range map[auth.Role]int{auth.Manager: http.StatusForbidden, auth.Operator: http.StatusCreated} {
 		if got := h.send(t, request{method: "POST", path: "/v1/codes", authorization: h.as(t, role, "boss"), body: `{"role":"payroll","subject":"pay"}`}); got.status != want {
 			t.Errorf("a code for payroll by the role %s was answered %d %s, want %d", role, got.status, got.body, want)
@@ -155,7 +89,8 @@ func TestCodesThatCannotBeMade(t *testing.T) {
 }
 
 func TestGuessesAreLimited(t *testing.T) {
-	h := newHarness(t)
+	h := newShop(t).serve(t, withRealClock)
+	h.codes.SetLimit(0) // otherwise the limit refills while the database answers
 	guess := request{method: "POST", path: "/v1/session", body: `{"code":"AAAA-AAAA-AAAA","token":"` + enrol.NewToken() + `"}`}
 	for range codesAtOnce * 2 {
 		if got := h.send(t, guess); got.status == http.StatusTooManyRequests {
@@ -164,13 +99,3 @@ func TestGuessesAreLimited(t *testing.T) {
 	}
 	t.Errorf("%d wrong codes in a row were tried", codesAtOnce*2)
 }
-
-func (*sessions) SessionsAfter(context.Context, string, int) ([]enrol.Session, error) {
-	return nil, nil
-}
-
-func (*sessions) Revocations(context.Context, time.Duration) ([]enrol.Revocation, error) {
-	return nil, nil
-}
-
-func (*sessions) KeysUsed(context.Context, []string) error { return nil }

@@ -38,7 +38,7 @@ func (a *API) readHistory(c *call) (reply, error) {
 	}
 	var page history.Page
 	var age time.Duration
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if hasFrom || hasTo {
 			co, err := a.company(c, home, look)
 			if err != nil {

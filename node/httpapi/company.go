@@ -82,7 +82,7 @@ func (a *API) getCompany(c *call) (reply, error) {
 }
 
 func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co company, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}

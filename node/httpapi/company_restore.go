@@ -19,7 +19,7 @@ func (a *API) restore(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var r store.Restore
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		r, err = a.store.Restore(c.ctx, home, c.caller.Company)
 		return err
 	})
@@ -68,13 +68,13 @@ func (a *API) mayHaveBeenPaid(c *call, from, to attendance.Date) (time.Time, err
 		return time.Time{}, err
 	}
 	run := payroll.Export{From: from, To: to}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
 		}
 		run.Zone = co.location(to)
-		run.Periods, err = a.store.periodsSince(c.ctx, region.Name(home), c.caller.Company, from)
+		run.Periods, err = a.store.PeriodsSince(c.ctx, region.Name(home), c.caller.Company, from)
 		return err
 	})
 	if err != nil || !run.MayHaveLostClosing(restored) {

@@ -13,7 +13,7 @@ import (
 // dateOfSites returns the date for which a query looks up people's sites, which is today in the company's zone. That
 // takes a read of the company's rules, but most routes read them anyway.
 func (a *API) dateOfSites(c *call, look board.Look) (today string, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, look)
 		if err == nil {
 			today = people.CompanyDate(&co.Company, c.at).String()

@@ -14,7 +14,7 @@ func (a *API) sourceNames(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var names map[string]string
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		names, err = a.store.SourceNames(c.ctx, home, c.caller.Company, look)
 		return err
 	})

@@ -33,7 +33,7 @@ func (a *API) checkStates(rt *route, c *call) error {
 	if rt.method != http.MethodGet {
 		c.ctx = state.Asked(c.ctx)
 	}
-	return a.store.knownStates(c.ctx, c.caller.Company).Check(rt.asks)
+	return a.deps.Homes.KnownStates(c.ctx, c.caller.Company).Check(rt.asks)
 }
 
 // companyStates answers GET /v1/company/states.
@@ -86,7 +86,7 @@ func (a *API) exportCompany(c *call) (reply, error) {
 	defer release()
 	var export *takeout.Export
 	if c.r.Method != http.MethodHead {
-		export, err = takeout.Begin(c.acting(c.ctx), a.store.Store, c.caller.Company, a.deps.Sealer.Keys(), a.deps.ResendSince())
+		export, err = takeout.Begin(c.acting(c.ctx), a.store, c.caller.Company, a.deps.Sealer.Keys(), a.deps.ResendSince())
 		if err != nil {
 			return reply{}, readError(err)
 		}

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -21,9 +20,11 @@ import (
 	"github.com/getkin/kin-openapi/routers"
 	"github.com/getkin/kin-openapi/routers/legacy"
 
+	"golang.org/x/time/rate"
+
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/internal/api/etag"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -143,15 +144,16 @@ func TestDocumentKnowsEveryCode(t *testing.T) {
 type situation struct {
 	change func(*request) // applied when the situation is played: large bodies and tokens take time
 	request
-	fail error // what the recorder or reader answers
-	away bool  // the node is not ready
-	deaf bool  // the node keeps no contacts
+	// arrange brings the API or the company into the state.
+	arrange func()
+	fail    error // what the recorder, the reader, the feed and the company's home answer
+	away    bool  // the node is not ready
 	// twice sends the request once before.
 	twice bool
 }
 
-// situations has, for each operation, one situation per documented status.
-func situations(tb testing.TB, h *harness) map[string]map[int]situation {
+// situations has, for each operation, one situation per documented status. It stores only what the given operation needs.
+func situations(tb testing.TB, s *shop, h *harness, operation string) map[string]map[int]situation {
 	tb.Helper()
 	ready, writable := request{method: "GET", path: "/readyz"}, request{method: "GET", path: "/writez"}
 	kiosk, manager := h.as(tb, auth.Kiosk, "gate"), h.as(tb, auth.Manager, "boss")
@@ -208,7 +210,7 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	asked := idAt(time.Minute)
 	correction := request{method: "POST", path: "/v1/corrections", authorization: manager, body: correctionBody(idAt(0), `"employee":"known","op":"note","work_date":"2026-02-28"`)}
 	decision := request{method: "POST", path: "/v1/corrections/" + asked + "/decision", authorization: manager, body: `{"decision":"accepted"}`}
-	if h.deps.Timesheet != nil {
+	if operation == "decide" {
 		h.send(tb, request{method: "POST", path: "/v1/corrections", authorization: h.as(tb, auth.Employee, "known"), body: correctionBody(asked, `"employee":"known","op":"note","work_date":"2026-02-28"`)})
 	}
 	period := request{method: "PUT", path: "/v1/periods/2026-03", authorization: manager, body: `{"from":"2026-03-01","to":"2026-03-31"}`}
@@ -227,30 +229,80 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	delete(events, 304)
 	delete(events, 404) // a company that is unknown has no changes
 
-	people := changes(request{method: "POST", path: "/v1/roster/employees", authorization: manager, body: `{"employee":"anna","name":"Anna"}`}, 200, auth.Payroll)
-	people[409] = situation{request: people[200].request, fail: refused(punch.Conflict)}
-	people[412] = situation{request: people[200].request, fail: etag.Condition("*").Check("")}
+	// The remaining routes do not ask for the company's home, so their failures have other causes.
+	unknownCompany := func(r request, role auth.Role) situation {
+		return with(r, func(r *request) {
+			h.company = "unknown"
+			r.authorization = h.as(tb, role, "nobody")
+		})
+	}
+	down := func(r request) situation {
+		r.patience = 100 * time.Millisecond // the store would try again until the route's deadline
+		return situation{request: r, arrange: func() {
+			closed, err := openStore(tb.Context(), database.url)
+			s.must(err)
+			closed.Close()
+			h.API.store = closed
+		}}
+	}
+	conflict := func(r request) situation {
+		return situation{request: r, arrange: func() { h.deps.Leavers = refusing{err: refused(punch.Conflict)} }}
+	}
 
-	pin := changes(request{method: "POST", path: "/v1/people/known/pin", authorization: kiosk, body: `{"pin":"4711"}`}, 200, auth.Payroll)
+	hire := request{method: "POST", path: "/v1/roster/employees", authorization: manager, body: `{"employee":"dora","name":"Dora"}`}
+	people := changes(hire, 200, auth.Payroll)
+	people[404] = unknownCompany(hire, auth.Manager)
+	people[409] = conflict(hire)
+	people[412] = situation{request: request{
+		method: "POST", path: "/v1/roster/settings?rebuild=1", authorization: manager, body: `{"zone":"UTC"}`, header: http.Header{"If-Match": {`"outdated"`}},
+	}}
+	people[503] = down(hire)
+
+	guess := request{method: "POST", path: "/v1/people/known/pin", authorization: kiosk, body: `{"pin":"4711"}`}
+	pin := changes(guess, 200, auth.Payroll)
 	delete(pin, 409)
-	pin[404] = situation{request: pin[200].request, fail: refused(punch.UnknownCompany)}
-	pin[429] = situation{request: pin[200].request, fail: refused(punch.RateLimited)}
+	pin[404] = unknownCompany(guess, auth.Kiosk)
+	pin[429] = situation{request: guess, arrange: func() {
+		for range maxWrongPINs {
+			h.wrongPINs.reserve([2]string{s.id, "known"}, h.deps.Clock)
+		}
+	}}
+	pin[503] = down(guess)
 
 	codeKeys := derived("/v1/me/code-keys", auth.Employee, auth.Manager)
 	delete(codeKeys, 304)
 
-	codes := changes(request{method: "POST", path: "/v1/codes", authorization: manager, body: `{"role":"kiosk","subject":"gate-7"}`}, 201, auth.Payroll)
-	code, _ := enrol.CodeDigest("K7QM-3XHP-RD4T")
-	if err := h.sessions.AddCode(tb.Context(), code, enrol.Session{Company: "acme", Role: "manager", Subject: "carla", Team: "paint", Ends: now.Add(time.Hour)}); err != nil {
-		tb.Fatal(err)
+	invite := request{method: "POST", path: "/v1/codes", authorization: manager, body: `{"role":"kiosk","subject":"gate-7"}`}
+	codes := changes(invite, 201, auth.Payroll)
+	codes[404] = unknownCompany(invite, auth.Manager)
+	codes[409] = conflict(invite)
+	codes[503] = down(invite)
+
+	token := enrol.NewToken()
+	redeem := func(code string) request {
+		return request{method: "POST", path: "/v1/session", body: `{"code":"` + strings.ToLower(strings.ReplaceAll(code, "-", " ")) + `","token":"` + token + `"}`}
 	}
-	signIn := changes(request{method: "POST", path: "/v1/session", body: `{"code":"k7qm 3xhp rd4t","token":"` + enrol.NewToken() + `"}`}, 200, auth.Payroll)
+	code := enrol.NewCode()
+	if operation == "signIn" || operation == "signOut" {
+		code = s.addCode("known")
+	}
+	signIn := changes(redeem(code), 200, auth.Payroll)
 	for _, status := range []int{401, 409} {
 		delete(signIn, status)
 	}
-	signIn[429] = situation{request: signIn[200].request, fail: refused(punch.RateLimited)}
-	signIn[403] = situation{request: signIn[200].request, fail: refused(punch.Forbidden)}
-	signOut := request{method: "DELETE", path: "/v1/session", authorization: h.mustSignIn(tb, "employee", "anna")}
+	signIn[403] = with(redeem(code), func(r *request) {
+		other := newShop(tb)
+		other.hire("anna", "Anna", "")
+		*r = redeem(other.addCode("anna"))
+		other.exec(`INSERT INTO company_documents (crdb_region, company_id, name, document) VALUES ('eu-west', $1, 'sign-in', '{"require_provider":true}')`)
+	})
+	signIn[404] = situation{request: redeem(enrol.NewCode())}
+	signIn[429] = situation{request: redeem(code), arrange: func() { h.codes = rate.NewLimiter(0, 0) }}
+	signIn[503] = down(redeem(code))
+	if operation == "signOut" {
+		h.send(tb, redeem(code))
+	}
+	signOut := request{method: "DELETE", path: "/v1/session", authorization: "Bearer " + token}
 	revoke := request{method: "DELETE", path: "/v1/sessions/kiosk/gate-7", authorization: manager}
 
 	return map[string]map[int]situation{
@@ -277,7 +329,7 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 		"reportContact": {
 			204: {request: contact}, 401: with(contact, anonymous), 403: with(contact, payroll),
 			400: with(contact, func(r *request) { r.header = http.Header{punch.WaitingHeader: {"0; source=other"}} }),
-			503: {request: contact, deaf: true},
+			503: {request: contact, arrange: func() { h.deps.Gate = &fullGate{wait: time.Second} }},
 		},
 		"recordPunch": {
 			200: {request: replay}, 201: {request: plain},
@@ -302,12 +354,12 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 			404: with(find, func(r *request) { r.path = "/v1/employees/e-9/punches/" + idAt(0) }), 503: {request: find, fail: context.DeadlineExceeded},
 		},
 		"signIn":   signIn,
-		"signOut":  {204: {request: signOut}, 401: with(signOut, anonymous), 503: {request: signOut, fail: errors.New("connection refused by 10.0.0.7")}},
+		"signOut":  {204: {request: signOut}, 401: with(signOut, anonymous), 503: down(signOut)},
 		"makeCode": codes,
 		"endSessions": {
 			200: {request: revoke}, 401: with(revoke, anonymous), 403: with(revoke, payroll),
 			400: with(revoke, func(r *request) { r.path = "/v1/sessions/chef/anna" }),
-			503: {request: revoke, fail: errors.New("connection refused by 10.0.0.7")},
+			503: down(revoke),
 		},
 		"listRegions":    {200: {request: regions}, 401: with(regions, anonymous)},
 		"getReadiness":   {200: {request: ready}, 503: {request: ready, away: true}},
@@ -316,6 +368,14 @@ func situations(tb testing.TB, h *harness) map[string]map[int]situation {
 	}
 }
 
+// refusing refuses every caller with an error.
+type refusing struct {
+	idle
+	err error
+}
+
+func (r refusing) Check(context.Context, auth.Identity, time.Time) error { return r.err }
+
 func locationIn(h *harness) string {
 	for _, r := range h.store.receipts {
 		return locationOf(&r)
@@ -323,15 +383,17 @@ func locationIn(h *harness) string {
 	return ""
 }
 
+// node/internal/api/apitest holds the responses of the operations without situations to the document.
 func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
+	longtest.Keep(t, "it holds every status of the main routes to the document")
+	company := newStaffedShop(t)
+	company.hireWithPIN("known")
+	all := situations(t, company, company.serve(t), "")
+
 	var documented, exercised []string
-	// node/internal/api/apitest holds the responses of these routes to the document.
-	onRealNodes := slices.DeleteFunc(newHarness(t).routes(), func(rt route) bool {
-		return cmp.Or(rt.needs, withStore)&withApp == 0 && rt.pattern != "GET /v1/session" && !strings.HasPrefix(rt.path, "/v1/providers/")
-	})
-	for path, item := range mustDocument(t).Paths.Map() {
-		for method, op := range item.Operations() {
-			if slices.ContainsFunc(onRealNodes, func(rt route) bool { return rt.method == method && rt.path == path }) {
+	for _, item := range mustDocument(t).Paths.Map() {
+		for _, op := range item.Operations() {
+			if all[op.OperationID] == nil {
 				continue
 			}
 			for status := range op.Responses.Map() {
@@ -339,23 +401,22 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 			}
 		}
 	}
-	for operation, byStatus := range situations(t, newHarness(t, withSheets(newSheets(t)))) {
+	for operation, byStatus := range all {
 		for status := range byStatus {
 			exercised = append(exercised, operation+" "+strconv.Itoa(status))
 			t.Run(operation+" "+strconv.Itoa(status), func(t *testing.T) {
-				kept := newSheets(t)
-				h := newHarness(t, withSheets(kept), func(_ *Config, d *Deps) {
-					if byStatus[status].deaf {
-						d.Contacts = nil
-					}
-				})
-				s := situations(t, h)[operation][status]
+				company.tb = t
+				company.fail = nil
+				h := company.serve(t)
+				s := situations(t, company, h, operation)[operation][status]
 				if s.change != nil {
 					s.change(&s.request)
 				}
+				if s.arrange != nil {
+					s.arrange()
+				}
 				h.store.fail = func(context.Context, string) error { return s.fail }
-				kept.fail = func() error { return s.fail }
-				h.sessions.fail = kept.fail
+				company.fail = func() error { return s.fail }
 				h.probe.write = func(context.Context) error { return s.fail }
 				h.away.Store(s.away)
 				if s.twice {
@@ -365,7 +426,7 @@ func TestEveryDocumentedStatusIsAnsweredAsDocumented(t *testing.T) {
 				if got.status != status {
 					t.Errorf("%s %s was answered %d %s, want %d", s.method, s.path, got.status, got.body, status)
 				}
-				if strings.Contains(string(got.body), "10.0.0.7") {
+				if strings.Contains(string(got.body), "10.0.0.7") || strings.Contains(string(got.body), "pool") {
 					t.Errorf("the answer tells internals: %s", got.body)
 				}
 			})

@@ -65,7 +65,7 @@ func (a *API) readSpan(c *call, p *parameters, scope board.Scope, limit int, aft
 	if p.err != nil {
 		return co, s, nil, false, p.err
 	}
-	err = a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}
@@ -151,10 +151,10 @@ func (a *API) totals(c *call) (reply, error) {
 	}
 	var covered coverage
 	page := reliance{Settlement: behindPage(&s, people, more), sources: co.complete(s.To), patience: pagePatience}
-	err = a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		// Read again even if the settlement folded nothing, because the queue may have folded days since the first read.
 		if covered = a.settle(c, home, page); covered.Done {
-			people, more, _, err = a.store.People(c.ctx, home, s, board.Look{Fresh: true, Nearby: !a.freshness(p).Fresh})
+			people, more, _, err = a.store.People(c.ctx, home, s, a.presentRows(p))
 		}
 		return err
 	})
@@ -216,7 +216,7 @@ func (a *API) me(c *call) (reply, error) {
 		return reply{}, err
 	}
 	q := timesheet.CorrectionQuery{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		list, err := a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
 		body.Requests = append(body.Requests[:0], list...)
 		return err

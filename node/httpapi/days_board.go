@@ -87,9 +87,9 @@ type wireBoard struct {
 	BehindSince string `json:"behind_since,omitempty"`
 }
 
-func newCountCache(cfg days.CountCacheConfig, db *backend, deps *Deps) *days.CountCache {
+func newCountCache(cfg days.CountCacheConfig, counter days.Counter, deps *Deps) *days.CountCache {
 	return days.NewCountCache(cfg, days.CountCacheDeps{
-		Counter: db, Homes: db, Log: deps.Log,
+		Counter: counter, Homes: deps.Homes, Log: deps.Log,
 		Degraded: func() bool { return deps.Levels.Level() >= region.CachedBoards },
 	})
 }
@@ -116,7 +116,7 @@ func (a *API) board(c *call) (reply, error) {
 		age    time.Duration
 		behind time.Time
 	)
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}

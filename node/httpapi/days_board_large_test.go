@@ -13,19 +13,15 @@ import (
 )
 
 // cacheCounts replaces the cache of counts, before the first request.
-func (h *harness) cacheCounts(cfg days.CountCacheConfig) {
+func (h *harness) cacheCounts(cfg days.CountCacheConfig, counter days.Counter) {
 	h.API.counts.Close()
-	h.API.counts = newCountCache(cfg, h.API.store, &h.deps)
+	h.API.counts = newCountCache(cfg, counter, &h.deps)
 }
 
 // longCounts needs more time for its aggregate than a request has.
-type longCounts struct{ *sheets }
+type longCounts struct{}
 
-func (*longCounts) AtHome(_ context.Context, _ string, read func(string) error) error {
-	return read("eu-west")
-}
-
-func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.Look) (board.Counts, time.Duration, error) {
+func (longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.Look) (board.Counts, time.Duration, error) {
 	if deadline, _ := ctx.Deadline(); time.Until(deadline) <= readDeadline {
 		return board.Counts{}, 0, context.DeadlineExceeded
 	}
@@ -33,11 +29,10 @@ func (*longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.
 }
 
 func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
-	s := &longCounts{newSheets(t)}
-	h := newHarness(t, func(_ *Config, d *Deps) { d.Attendance, d.Homes = s, s })
+	h := newStaffedShop(t).serve(t)
 	cfg := days.DefaultCountCacheConfig()
 	cfg.Keep = time.Hour
-	h.cacheCounts(cfg)
+	h.cacheCounts(cfg, longCounts{})
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusOK} {
 		if got := h.get(t, "/v1/days", auth.Manager, "boss"); got.status != want {
 			t.Fatalf("%d %s, want %d", got.status, got.body, want)
@@ -46,13 +41,11 @@ func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
 }
 
 func TestABoardListsSomeOutstandingSourcesAndAnExportAll(t *testing.T) {
-	s := newSheets(t) // with one outstanding source
+	s := newStaffedShop(t) // with one outstanding source
 	for i := range days.MaxOutstanding + 4 {
-		silent := s.rules.Sources[1]
-		silent.Name = fmt.Sprint("silent-", i)
-		s.rules.Sources = append(s.rules.Sources, silent)
+		s.hear(holding(fmt.Sprint("silent-", i), now.Add(-20*time.Minute)))
 	}
-	h := newHarness(t, withSheets(s))
+	h := s.serve(t)
 	b := mustDecode[wireBoard](t, h.get(t, "/v1/days", auth.Manager, "boss").body)
 	if len(b.Outstanding) != days.MaxOutstanding || b.More != 5 {
 		t.Errorf("the board lists %d sources and leaves out %d, want %d and 5", len(b.Outstanding), b.More, days.MaxOutstanding)

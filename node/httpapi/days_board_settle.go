@@ -62,7 +62,7 @@ func (a *API) settleBoard(c *call, home string, q board.Query, page *board.Page,
 	ctx, cancel := tempo.WithTimeout(c.ctx, boardPatience)
 	defer cancel()
 	// ctx expires before the patience does, so a slow settlement is cancelled instead of continuing in the background.
-	if !a.store.fold(ctx, s, tempo.Limit(ctx, readDeadline)).Done {
+	if !a.deps.Settle(ctx, s, tempo.Limit(ctx, readDeadline)).Done {
 		return
 	}
 	fresh := board.Look{Fresh: true}

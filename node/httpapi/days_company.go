@@ -6,24 +6,17 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/days"
 )
 
-// Homes runs a read at the home of a company. If the read returns NotHome, AtHome looks the home up in the database and
-// retries once.
+// Homes is the node's directory of companies.
 type Homes interface {
+	// AtHome runs a read at the home of a company. If the read returns NotHome, AtHome looks the home up in the database and
+	// retries once.
 	AtHome(ctx context.Context, company string, read func(home string) error) error
-}
-
-// Attendance reads what is derived from punches, at a given home. The result age says how stale the rows may be. The
-// methods return NotHome if the company's home is in another region.
-type Attendance interface {
-	CompanyRules(ctx context.Context, home, company string, look board.Look) (rules board.Company, age time.Duration, err error)
-	Board(ctx context.Context, home string, q board.Query, look board.Look) (page board.Page, age time.Duration, err error)
-	Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error)
-	People(ctx context.Context, home string, s board.Span, look board.Look) (people []board.Person, more bool, age time.Duration, err error)
-	// Member returns an employee of the roster. known is false if the roster has no such employee.
-	Member(ctx context.Context, home, company, employee string) (m board.Member, known bool, err error)
+	// KnownStates returns the states of a company that the node knows without asking the database.
+	KnownStates(ctx context.Context, company string) state.Set
 }
 
 // company holds a company's rules and sources, with the age of these rows and the time of the request.
@@ -41,7 +34,7 @@ func (a *API) company(c *call, home string, look board.Look) (company, error) {
 
 // freshCompany reads the caller's company as it is now, for a change.
 func (a *API) freshCompany(c *call) (co company, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		co, err = a.company(c, home, board.Look{Fresh: true})
 		return err
 	})
@@ -106,7 +99,7 @@ func (a *API) sources(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var co company
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		co, err = a.company(c, home, look)
 		return err
 	})

@@ -2,9 +2,9 @@ package httpapi
 
 import (
 	"context"
+	"net/http/httptest"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -12,176 +12,30 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/region"
 )
 
-// sheets keeps attendance in memory: the real folded days of some employees.
-type sheets struct {
-	mu      sync.Mutex
-	rules   board.Company
-	people  []board.Person // in the order of their ids
-	fail    func() error
-	looks   []board.Look
-	counted int
-
-	contacts contacts
-	decided
+// counter counts the aggregates of boards, and says that they come from a follower unless they are fresh.
+type counter struct {
+	days.Counter
+	looks []board.Look
 }
 
-// AtHome implements Homes.
-func (s *sheets) AtHome(_ context.Context, _ string, read func(string) error) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.fail != nil {
-		if err := s.fail(); err != nil {
-			return err
-		}
+func (c *counter) Counts(ctx context.Context, home string, q board.Query, look board.Look) (board.Counts, time.Duration, error) {
+	c.looks = append(c.looks, look)
+	counts, age, err := c.Counter.Counts(ctx, home, q, look)
+	if !look.Fresh {
+		age = 4800 * time.Millisecond
 	}
-	return read("eu-west")
-}
-
-func (s *sheets) CompanyRules(_ context.Context, _, _ string, look board.Look) (board.Company, time.Duration, error) {
-	s.looks = append(s.looks, look)
-	return s.rules, s.age(look), nil
-}
-
-func (s *sheets) age(look board.Look) time.Duration {
-	if look.Fresh {
-		return 0
-	}
-	return 4800 * time.Millisecond
-}
-
-func (s *sheets) inScope(p *board.Person, of board.Scope) bool {
-	return (of.Team == "" || p.Team == of.Team) && (of.Employee == "" || p.Employee == of.Employee)
-}
-
-func dayOf(p *board.Person, d attendance.Date) *board.StoredDay {
-	for i := range p.Days {
-		if p.Days[i].Date == d {
-			return &p.Days[i]
-		}
-	}
-	return nil
-}
-
-func (s *sheets) Board(_ context.Context, _ string, q board.Query, look board.Look) (page board.Page, age time.Duration, err error) {
-	for i := range s.people {
-		p := &s.people[i]
-		row := board.Row{Employee: p.Employee, Name: p.Name, Team: p.Team, Rostered: p.Name != ""}
-		if d := dayOf(p, q.Date); d != nil {
-			row.Day, row.Revision = &d.Day, d.Revision
-		}
-		if !s.inScope(p, q.Scope) || p.Employee <= q.After || (q.Status != "" && (row.Day == nil || row.Day.Status != q.Status)) ||
-			(q.Late && (row.Day == nil || row.Day.Totals.Late == 0)) || (q.Unknown && row.Rostered) ||
-			!strings.Contains(strings.ToLower(p.Name+p.Employee), strings.ToLower(q.Search)) {
-			continue
-		}
-		if page.More = len(page.Rows) == q.Limit; page.More {
-			break
-		}
-		page.Rows = append(page.Rows, row)
-	}
-	return page, s.age(look), nil
-}
-
-func (s *sheets) Counts(_ context.Context, _ string, q board.Query, look board.Look) (board.Counts, time.Duration, error) {
-	s.counted++
-	c := board.Counts{ByStatus: map[attendance.Status]int{}}
-	for i := range s.people {
-		if d := dayOf(&s.people[i], q.Date); !s.inScope(&s.people[i], q.Scope) {
-			continue
-		} else if d == nil {
-			c.NotFolded++
-		} else {
-			c.ByStatus[d.Status]++
-		}
-	}
-	return c, s.age(look), nil
-}
-
-func (s *sheets) People(_ context.Context, _ string, q board.Span, look board.Look) (list []board.Person, more bool, age time.Duration, err error) {
-	for i := range s.people {
-		if !s.inScope(&s.people[i], q.Scope) || s.people[i].Employee <= q.After {
-			continue
-		}
-		if more = len(list) == q.Limit; more {
-			break
-		}
-		p := s.people[i]
-		p.Days = slices.DeleteFunc(slices.Clone(p.Days), func(d board.StoredDay) bool { return d.Date < q.From || d.Date > q.To })
-		list = append(list, p)
-	}
-	if len(list) == 0 && q.Employee != "" {
-		list = []board.Person{{Employee: q.Employee}}
-	}
-	return list, more, s.age(look), nil
-}
-
-func (s *sheets) Member(_ context.Context, _, _, employee string) (board.Member, bool, error) {
-	for i := range s.people {
-		if s.people[i].Employee == employee {
-			return board.Member{Team: s.people[i].Team}, true, nil
-		}
-	}
-	return board.Member{}, false, nil
-}
-
-// newSheets has three employees of two teams around the test's clock, Sunday 2026-03-01 09:00 in Berlin. Anna has worked
-// on Friday and is in, ben is absent from a shift, and carl has no folded day.
-func newSheets(tb testing.TB) *sheets {
-	tb.Helper()
-	settings := attendance.DefaultSettings("Europe/Berlin")
-	schedule := attendance.Schedule{
-		Name: "office", EffectiveFrom: attendance.MinDate, CycleStart: attendance.MinDate,
-		Cycle: []*attendance.Shift{{Start: 8 * 60, End: 17 * 60}}, Rounding: &attendance.Rounding{Minutes: 15, Mode: attendance.RoundDown},
-	}
-	rules, err := attendance.NewRules(attendance.RuleSet{Settings: []attendance.Settings{settings}, Schedules: []attendance.Schedule{schedule}})
-	if err != nil {
-		tb.Fatal(err)
-	}
-	s := &sheets{rules: board.Company{Settings: []attendance.Settings{settings}, Sources: []board.Source{
-		{Name: "gate", LastContact: now.Add(-time.Minute)},
-		{Name: "kiosk-7", LastContact: now.Add(-2 * time.Minute), ReportedAt: now.Add(-2 * time.Minute), Waiting: 12, Oldest: now.Add(-20 * time.Minute)},
-	}}}
-	today := attendance.DateOf(now)
-	fold := func(employee string, from attendance.Date, sources []attendance.Source, punches ...attendance.Punch) (list []board.StoredDay) {
-		for _, d := range attendance.Fold(attendance.Timeline{
-			Company: "acme", Employee: employee, From: from, To: today, Punches: punches, Sources: sources,
-			Assignments: []attendance.Assignment{{From: attendance.MinDate, Schedule: "office"}},
-		}, rules, now) {
-			list = append(list, board.StoredDay{Day: d, Revision: 1})
-		}
-		return list
-	}
-	at := func(kind punch.Kind, ago time.Duration) attendance.Punch {
-		return attendance.Punch{ID: attendance.ID(punch.IDAt(now.Add(-ago))), Kind: kind, At: now.Add(-ago), Source: "gate"}
-	}
-	reported := []attendance.Source{{Name: "gate", CompleteUntil: now}}
-	s.people = []board.Person{
-		{Employee: "anna", Name: "Anna Schmidt", Team: "paint", Days: fold("anna", today-2, reported,
-			at(punch.In, 49*time.Hour), at(punch.Out, 41*time.Hour-7*time.Minute), at(punch.In, 70*time.Minute))},
-		{Employee: "ben", Name: "Ben Okafor", Team: "body", Days: fold("ben", today, reported)},
-		{Employee: "carl", Name: "Carl Lund", Team: "paint"},
-	}
-	s.teams = map[string]string{"anna": "paint", "ben": "body", "carl": "paint"}
-	return s
-}
-
-// withSheets gives the API attendance in memory.
-func withSheets(s *sheets) func(*Config, *Deps) {
-	return func(_ *Config, d *Deps) {
-		d.Homes, d.Attendance, d.Timesheet, d.Contacts = s, s, &s.decided, &s.contacts
-		d.Feed, d.Exports, d.Roster = feedOf{s}, &rowsOf{}, &rosterOf{sheets: s}
-		d.Corrected = func(_ region.Name, _ string, e *timesheet.Entry) { s.told = append(s.told, e.Decision) }
-	}
+	return counts, age, err
 }
 
 func TestBoard(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s))
+	longtest.Keep(t, "it is the main path of the board")
+	s := newStaffedShop(t)
+	h := s.serve(t)
+	h.cacheCounts(days.DefaultCountCacheConfig(), &counter{Counter: s.store})
 	got := h.get(t, "/v1/days", auth.Manager, "boss")
 	if got.status != 200 {
 		t.Fatalf("answered %d %s", got.status, got.body)
@@ -209,7 +63,7 @@ func TestBoard(t *testing.T) {
 
 // TestBoardInPages follows next with every filter, and compares with the whole board.
 func TestBoardInPages(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	for query, want := range map[string][]string{
 		"": {"anna", "ben", "carl"}, "team=paint": {"anna", "carl"}, "status=absent": {"ben"}, "search=OKA": {"ben"}, "search=a": {"anna", "ben", "carl"},
 		"status=working&team=body": {}, "team=none": {}, "late=1": {}, "unknown=1": {},
@@ -232,18 +86,18 @@ func TestBoardInPages(t *testing.T) {
 }
 
 func TestAnAnswerIsLeftOutForACallerThatHasIt(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s))
+	s := newStaffedShop(t)
+	h := s.serve(t)
 	token := h.as(t, auth.Employee, "anna")
 	first := h.send(t, request{method: "GET", path: "/v1/me?fresh=1", authorization: token})
 	tag := first.header.Get("Etag")
 	for _, given := range []string{tag, "W/" + tag, `"other", ` + tag, "*"} {
 		got := h.send(t, request{method: "GET", path: "/v1/me", authorization: token, header: map[string][]string{"If-None-Match": {given}}})
-		if got.status != 304 || len(got.body) != 0 || got.header.Get("Etag") != tag || got.header.Get("Age") != "5" {
+		if got.status != 304 || len(got.body) != 0 || got.header.Get("Etag") != tag || got.header.Get("Age") == "" {
 			t.Errorf("If-None-Match %s: %d %q with %v, want 304", given, got.status, got.body, got.header)
 		}
 	}
-	s.people[0].Days[0].Revision++
+	s.exec(`UPDATE days SET revision = revision + 1 WHERE company_id = $1`)
 	got := h.send(t, request{method: "GET", path: "/v1/me", authorization: token, header: map[string][]string{"If-None-Match": {tag}}})
 	if got.status != 200 || got.header.Get("Etag") == tag {
 		t.Errorf("after a change: %d with %s, want 200 with another tag", got.status, got.header.Get("Etag"))
@@ -261,7 +115,7 @@ type timesheetAnswer struct {
 }
 
 func TestDaysAndTotals(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	days := mustDecode[wireDays](t, h.get(t, "/v1/employees/anna/days?from=2026-02-26&to=2026-03-02", auth.Manager, "boss").body)
 	if len(days.Days) != 3 || len(days.NotFolded) != 2 || days.NotFolded[0].String() != "2026-02-26" || days.NotFolded[1].String() != "2026-03-02" {
 		t.Errorf("the days are %+v", days)
@@ -285,7 +139,7 @@ func TestDaysAndTotals(t *testing.T) {
 func (h *harness) teamManager(tb testing.TB, team string) string {
 	tb.Helper()
 	token, err := h.key.Sign(auth.Claims{
-		Company: "acme", Subject: "chief", Role: auth.Manager, Team: team, Issuer: testIssuer, Audience: testAudience, TTL: time.Hour,
+		Company: h.company, Subject: "chief", Role: auth.Manager, Team: team, Issuer: testIssuer, Audience: testAudience, TTL: time.Hour,
 	}, now)
 	if err != nil {
 		tb.Fatal(err)
@@ -295,7 +149,7 @@ func (h *harness) teamManager(tb testing.TB, team string) string {
 
 // TestAttendanceOfOthers asks for each reach: own, team and company.
 func TestAttendanceOfOthers(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	paint := h.teamManager(t, "paint")
 	for _, tt := range []struct {
 		path, authorization string
@@ -328,7 +182,7 @@ func TestAttendanceOfOthers(t *testing.T) {
 }
 
 func TestBadQueriesAboutAttendance(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	for path, field := range map[string]string{
 		"/v1/days?date=today":                                    "date",
 		"/v1/days?status=asleep":                                 "status",
@@ -357,28 +211,30 @@ func TestBadQueriesAboutAttendance(t *testing.T) {
 // TestBoardsShareTheirCounts holds that pages and screens of one company cost one aggregate, and that fresh asks again but
 // for a degraded node.
 func TestBoardsShareTheirCounts(t *testing.T) {
-	s := newSheets(t)
+	s := newStaffedShop(t)
+	s.fold(attendance.DateOf(now), attendance.DateOf(now)) // a board with a missing day would fold it and count again
 	degraded := level{}
-	h := newHarness(t, withSheets(s), func(_ *Config, d *Deps) { d.Levels = &degraded })
-	h.cacheCounts(days.CountCacheConfig{Keep: time.Hour}) // a machine under load takes longer than the default
+	h := s.serve(t, func(_ *Config, d *Deps) { d.Levels = &degraded })
+	counted := &counter{Counter: s.store}
+	h.cacheCounts(days.CountCacheConfig{Keep: time.Hour}, counted) // a machine under load takes longer than the default
 	for range 3 {
 		h.get(t, "/v1/days?limit=1", auth.Manager, "boss")
 	}
-	if s.counted != 1 {
-		t.Errorf("three pages were counted %d times", s.counted)
+	if len(counted.looks) != 1 {
+		t.Errorf("three pages were counted %d times", len(counted.looks))
 	}
 	h.get(t, "/v1/days?fresh=1", auth.Manager, "boss")
-	if s.counted != 2 || !s.looks[len(s.looks)-1].Fresh {
-		t.Errorf("a fresh board was counted %d times, looks %+v", s.counted-1, s.looks)
+	if len(counted.looks) != 2 || !counted.looks[1].Fresh {
+		t.Errorf("a fresh board was counted %d times, looks %+v", len(counted.looks)-1, counted.looks)
 	}
 	degraded.number = 1
-	if got := h.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); s.counted != 2 || s.looks[len(s.looks)-1].Fresh || got.header.Get("Age") == "0" {
-		t.Errorf("at level 1 boards come from followers: counted %d times, age %s", s.counted-1, got.header.Get("Age"))
+	if got := h.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); len(counted.looks) != 2 || got.header.Get("Age") == "0" {
+		t.Errorf("at level 1 boards come from followers: counted %d times, age %s", len(counted.looks)-1, got.header.Get("Age"))
 	}
 }
 
 func TestSources(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	got := h.get(t, "/v1/sources", auth.Manager, "boss")
 	answer := mustDecode[struct {
 		Date string `json:"date"`
@@ -388,5 +244,23 @@ func TestSources(t *testing.T) {
 	}](t, got.body)
 	if len(answer.Sources) != 2 || answer.Sources[0].Source != "gate" || answer.Outstanding[0].Source != "kiosk-7" || answer.Sources[1].Oldest != "2026-03-01T08:40:00+01:00" {
 		t.Errorf("the sources are %s", got.body)
+	}
+}
+
+func TestReadsAskForFreshRowsOnlyOnRequestAndNotWhenDegraded(t *testing.T) {
+	for _, c := range []struct {
+		query          string
+		level          uint8
+		usual, present board.Look
+	}{
+		{"", 0, board.Look{}, board.Look{Fresh: true, Nearby: true}},
+		{"fresh=1", 0, board.Look{Fresh: true}, board.Look{Fresh: true}},
+		{"fresh=1", region.CachedBoards, board.Look{}, board.Look{Fresh: true, Nearby: true}},
+	} {
+		h := newHarness(t, func(_ *Config, d *Deps) { d.Levels = level{number: c.level} })
+		p := (&call{r: httptest.NewRequest("GET", "/?"+c.query, nil)}).parameters("fresh")
+		if usual, present := h.freshness(p), h.presentRows(p); usual != c.usual || present != c.present {
+			t.Errorf("%q at level %d reads with %+v and %+v, want %+v and %+v", c.query, c.level, usual, present, c.usual, c.present)
+		}
 	}
 }

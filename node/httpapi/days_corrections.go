@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -13,19 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
 )
-
-// Timesheet stores what people decide about days, at the home of the company. It writes each change and its entry in the
-// audit log together. It returns NotHome when the home is in another region.
-type Timesheet interface {
-	AddCorrection(ctx context.Context, home region.Name, company, employee string, c attendance.Correction) (e timesheet.Entry, replayed bool, err error)
-	DecideCorrection(ctx context.Context, home region.Name, company string, d timesheet.Decision) (e timesheet.Entry, replayed bool, err error)
-	Correction(ctx context.Context, home region.Name, company string, id attendance.ID) (timesheet.Entry, error)
-	Corrections(ctx context.Context, home region.Name, company string, q timesheet.CorrectionQuery) ([]timesheet.Entry, error)
-	DayHistory(ctx context.Context, home region.Name, company, employee string, date attendance.Date) ([]timesheet.Change, error)
-	SetPeriod(ctx context.Context, home region.Name, company string, p timesheet.Period, document string) (timesheet.Period, error)
-	Periods(ctx context.Context, home region.Name, company string) ([]timesheet.Period, error)
-	Unsettled(ctx context.Context, home region.Name, company string, from, to attendance.Date) (board.Unsettled, error)
-}
 
 // maxCorrections is the most corrections in one response.
 const maxCorrections = 500
@@ -64,7 +50,7 @@ func (a *API) correct(c *call) (reply, error) {
 // answerCorrection applies the correction or the decision that translate returns, and responds with the correction's state.
 func (a *API) answerCorrection(c *call, seen string, translate func(home string) (change.Change, error)) (reply, error) {
 	var plan *change.Plan
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		what, err := translate(home)
 		if err != nil {
 			return err
@@ -172,7 +158,7 @@ type wireListedCorrection struct {
 
 func (a *API) answerCorrections(c *call, q timesheet.CorrectionQuery, limit int) (reply, error) {
 	var list []timesheet.Entry
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		list, err = a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
 		return err
 	})

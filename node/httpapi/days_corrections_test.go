@@ -1,143 +1,12 @@
 package httpapi
 
 import (
-	"context"
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
-
-// decided keeps corrections and periods in memory, as crdb stores them.
-type decided struct {
-	entries []timesheet.Entry
-	periods []timesheet.Period
-	actors  []board.Actor
-	teams   map[string]string // of employees
-	told    []attendance.Decision
-
-	unsettled board.Unsettled
-}
-
-func (d *decided) Unsettled(context.Context, region.Name, string, attendance.Date, attendance.Date) (board.Unsettled, error) {
-	return d.unsettled, nil
-}
-
-func (d *decided) find(id attendance.ID) *timesheet.Entry {
-	for i := range d.entries {
-		if d.entries[i].ID == id {
-			return &d.entries[i]
-		}
-	}
-	return nil
-}
-
-func (d *decided) AddCorrection(ctx context.Context, _ region.Name, _, employee string, c attendance.Correction) (timesheet.Entry, bool, error) {
-	if err := c.Validate(); err != nil {
-		return timesheet.Entry{}, false, err
-	}
-	if known := d.find(c.ID); known != nil {
-		if known.Op != c.Op || known.Reason != c.Reason {
-			return timesheet.Entry{}, false, punch.Errorf(punch.Conflict, "there is another correction with the id %s", c.ID)
-		}
-		return *known, true, nil
-	}
-	d.actors = append(d.actors, board.ActorOf(ctx))
-	d.entries = append(d.entries, timesheet.Entry{Employee: employee, Correction: c})
-	return d.entries[len(d.entries)-1], false, nil
-}
-
-func (d *decided) DecideCorrection(ctx context.Context, _ region.Name, _ string, decision timesheet.Decision) (timesheet.Entry, bool, error) {
-	known := d.find(decision.Correction)
-	switch {
-	case known == nil:
-		return timesheet.Entry{}, false, punch.Errorf(punch.NotFound, "there is no correction %s", decision.Correction)
-	case known.Decided != nil && known.Decided.Decision == decision.Decision:
-		return *known, true, nil
-	case known.Decision != attendance.Requested:
-		return timesheet.Entry{}, false, punch.Errorf(punch.Conflict, "the correction needs no decision, it is %s", known.Decision)
-	}
-	d.actors = append(d.actors, board.ActorOf(ctx))
-	decision.MadeAt = now
-	known.Decided, known.Decision = &decision, decision.Decision
-	return *known, false, nil
-}
-
-func (d *decided) Correction(_ context.Context, _ region.Name, _ string, id attendance.ID) (timesheet.Entry, error) {
-	if known := d.find(id); known != nil {
-		return *known, nil
-	}
-	return timesheet.Entry{}, punch.Errorf(punch.NotFound, "there is no correction %s", id)
-}
-
-func (d *decided) Corrections(_ context.Context, _ region.Name, _ string, q timesheet.CorrectionQuery) (list []timesheet.Entry, _ error) {
-	for _, e := range d.entries {
-		if (q.Employee == "" || e.Employee == q.Employee) && (q.Team == "" || d.teams[e.Employee] == q.Team) && len(list) < q.Limit &&
-			(!q.Waiting || e.Decision == attendance.Requested) && e.WorkDate >= q.From && e.WorkDate <= q.To {
-			list = append(list, e)
-		}
-	}
-	return list, nil
-}
-
-func (d *decided) DayHistory(_ context.Context, _ region.Name, _, employee string, date attendance.Date) (list []timesheet.Change, _ error) {
-	for i, e := range d.entries {
-		if e.Employee == employee && e.WorkDate == date {
-			list = append(list, timesheet.Change{Seq: int64(i + 1), Kind: timesheet.ChangeCorrection, Employee: employee, WorkDate: date, Document: `{}`, MadeAt: now})
-		}
-	}
-	return list, nil
-}
-
-func (d *decided) DayHistoryPage(
-	ctx context.Context, home region.Name, company, employee string, date attendance.Date, _ int64,
-) ([]timesheet.Change, bool, error) {
-	list, err := d.DayHistory(ctx, home, company, employee, date)
-	return list, false, err
-}
-
-func (d *decided) SetPeriod(ctx context.Context, _ region.Name, _ string, p timesheet.Period, document string) (timesheet.Period, error) {
-	if !strings.Contains(document, `"outstanding"`) {
-		return p, fmt.Errorf("the closing is stored without its completeness: %s", document)
-	}
-	d.actors = append(d.actors, board.ActorOf(ctx))
-	d.periods = slices.DeleteFunc(d.periods, func(o timesheet.Period) bool { return o.Name == p.Name })
-	d.periods = append(d.periods, p)
-	return p, nil
-}
-
-func (d *decided) Periods(context.Context, region.Name, string) ([]timesheet.Period, error) {
-	return d.periods, nil
-}
-
-// storeUndecided validates a change and stores it, whoever makes it. Every correction becomes a request.
-func storeUndecided(c *call, r *change.Request, what change.Change) (plan *change.Plan, err error) {
-	if _, err := r.Needs(what); err != nil {
-		return nil, err
-	}
-	plan, replayed := new(change.Plan), false
-	switch what := what.(type) {
-	case change.Correction:
-		what.Correction.Decision, what.Correction.MadeAt = attendance.Requested, now
-		plan.Correction, replayed, err = c.api.store.AddCorrection(c.ctx, r.Home, r.Company, what.Employee, what.Correction)
-	case change.CorrectionDecision:
-		plan.Correction, replayed, err = c.api.store.DecideCorrection(c.ctx, r.Home, r.Company, timesheet.Decision(what))
-	case change.Period:
-		plan.Period = change.PeriodResult{Period: what.Period}
-	}
-	if !replayed {
-		plan.Corrections = make([]change.Delta[attendance.ID, timesheet.Entry], 1)
-	}
-	return plan, err
-}
 
 // correctionBody makes the body of a correction. fields are JSON members.
 func correctionBody(id, fields string) string {
@@ -145,7 +14,7 @@ func correctionBody(id, fields string) string {
 }
 
 func TestBadCorrections(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	boss := h.as(t, auth.Manager, "boss")
 	target := `"target":"` + idAt(0) + `"`
 	for body, field := range map[string]string{
@@ -180,7 +49,7 @@ func TestBadCorrections(t *testing.T) {
 }
 
 func TestHistoryOfADay(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newShop(t).serve(t)
 	h.send(t, request{method: "POST", path: "/v1/corrections", authorization: h.as(t, auth.Manager, "boss"), body: correctionBody(idAt(0), `"employee":"anna","op":"note","work_date":"2026-02-28"`)})
 	got := h.get(t, "/v1/employees/anna/days/2026-02-28/history", auth.Employee, "anna")
 	answer := mustDecode[struct {
@@ -195,15 +64,12 @@ func TestHistoryOfADay(t *testing.T) {
 
 // TestCorrectionsOfATeam has more corrections of another team than an answer holds. They must not hide the team's own.
 func TestCorrectionsOfATeam(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s))
+	s := newStaffedShop(t)
+	h := s.serve(t)
 	add := func(n int, employee string) {
-		for range n {
-			s.entries = append(s.entries, timesheet.Entry{Employee: employee, Correction: attendance.Correction{
-				ID: attendance.ID(punch.NewID()), Op: attendance.OpNote, WorkDate: attendance.DateOf(now), Decision: attendance.Accepted,
-				Reason: "why", Author: "boss", MadeAt: now,
-			}})
-		}
+		s.exec(`INSERT INTO corrections (crdb_region, company_id, employee_id, work_date, correction_id, op, decision, reason, author, made_at)
+			SELECT 'eu-west', $1, $2, '2026-03-01', overlay(gen_random_uuid()::text PLACING '7' FROM 15)::uuid,
+				'note', 'accepted', 'why', 'boss', $3 FROM generate_series(1, $4)`, employee, now, n)
 	}
 	add(maxCorrections+1, "ben")
 	add(2, "anna")
@@ -230,7 +96,7 @@ func TestCorrectionsOfATeam(t *testing.T) {
 
 // TestHeadOfWhatIsDecided asks for the headers alone. Such a request has no body and no content type.
 func TestHeadOfWhatIsDecided(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	boss := h.as(t, auth.Manager, "boss")
 	for _, path := range []string{"/v1/corrections", "/v1/employees/anna/days/2026-02-28/history", "/v1/periods"} {
 		get := h.send(t, request{method: "GET", path: path, authorization: boss})

@@ -46,7 +46,7 @@ func (a *API) dayEvents(c *call) (reply, error) {
 	end := time.Now().Add(time.Duration(float64(a.eventsFor) * (0.8 + 0.2*rand.Float64())))
 	for a.sendsEvents() && c.ctx.Err() == nil && time.Now().Before(end) {
 		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))
-		last, err := a.store.Wait(ctx, c.caller.Company, seen)
+		last, err := a.deps.Feed.Wait(ctx, c.caller.Company, seen)
 		cancel()
 		if err == nil {
 			err = a.reauthorize(c)

@@ -86,7 +86,7 @@ func TestBoardHearsOfChanges(t *testing.T) {
 }
 
 func TestEventsRefuseABadID(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newHarness(t)
 	for _, id := range []string{"-1", "x", "1.5"} {
 		got := h.send(t, request{method: "GET", path: "/v1/days/events", authorization: h.as(t, auth.Manager, "boss"), header: http.Header{"Last-Event-Id": {id}}})
 		if got.status != http.StatusBadRequest || !strings.Contains(string(got.body), "Last-Event-ID") {

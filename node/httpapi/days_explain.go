@@ -39,7 +39,7 @@ func (a *API) explainDay(c *call) (reply, error) {
 		return reply{}, err
 	}
 	body.May = allowed.Person(employee)
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		// The company's completeness is read before the day, so that it cannot cover a punch that the explanation lacks.
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
@@ -79,7 +79,7 @@ func (a *API) missingOuts(c *call) (reply, error) {
 		wireComplete
 	}
 	var age time.Duration
-	err := a.store.AtHome(c.ctx, scope.Company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) error {
 		co, err := a.company(c, home, look)
 		if err != nil {
 			return err

@@ -58,7 +58,7 @@ func (a *API) timesheets(c *call) (reply, error) {
 	}
 	var co company
 	var body wireGrid
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}

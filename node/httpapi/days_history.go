@@ -27,8 +27,8 @@ func (a *API) dayHistory(c *call) (reply, error) {
 	}
 	var list []timesheet.Change
 	var more bool
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		list, more, err = a.store.dayHistory(c.ctx, region.Name(home), c.caller.Company, employee, date, after)
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		list, more, err = a.store.DayHistoryPage(c.ctx, region.Name(home), c.caller.Company, employee, date, after)
 		return err
 	})
 	if err != nil {

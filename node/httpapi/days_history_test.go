@@ -1,31 +1,41 @@
 package httpapi
 
 import (
-	"context"
-	"strings"
+	"strconv"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/region"
 )
 
-// twoPages is a history of two changes, one on each page.
-type twoPages struct{ Timesheet }
-
-func (twoPages) DayHistoryPage(_ context.Context, _ region.Name, _, _ string, _ attendance.Date, after int64) ([]timesheet.Change, bool, error) {
-	return []timesheet.Change{{Seq: after + 7, Kind: timesheet.ChangeDay, Document: "{}"}}, after == 0, nil
-}
-
 func TestAHistoryIsReadInPages(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)), func(_ *Config, d *Deps) { d.Timesheet = twoPages{} })
-	for query, want := range map[string]string{
-		"": `"next":"7"`, "?cursor=7": `"seq":14`, "?cursor=x": `"field":"cursor"`, "?cursor=-1": `"field":"cursor"`,
-	} {
-		got := string(h.get(t, "/v1/employees/anna/days/2026-02-28/history"+query, auth.Employee, "anna").body)
-		if !strings.Contains(got, want) || strings.Contains(got, `"next"`) != (query == "") {
-			t.Errorf("%q: %s, want %s, and next on the first page only", query, got, want)
+	const changes = 1500 // more than a page holds
+	s := newShop(t)
+	s.exec(`INSERT INTO changes (crdb_region, company_id, seq, kind, employee_id, work_date, document, changed_at)
+		SELECT 'eu-west', $1, n, 'day', 'anna', '2026-02-28', '{}', $2 FROM generate_series(1, $3) AS n`, now, changes)
+	h := s.serve(t)
+	const path = "/v1/employees/anna/days/2026-02-28/history"
+	type page struct {
+		Employee string       `json:"employee"`
+		Date     string       `json:"date"`
+		Changes  []wireChange `json:"changes"`
+		Next     string       `json:"next"`
+	}
+
+	got := mustDecode[page](t, h.get(t, path, auth.Employee, "anna").body)
+	if got.Next != strconv.Itoa(len(got.Changes)) {
+		t.Fatalf("the first page has %d changes and the cursor %q, want the number of its last change", len(got.Changes), got.Next)
+	}
+	read := got.Changes
+	for got.Next != "" {
+		got = mustDecode[page](t, h.get(t, path+"?cursor="+got.Next, auth.Employee, "anna").body)
+		read = append(read, got.Changes...)
+	}
+	if len(read) != changes || read[changes-1].Seq != changes {
+		t.Errorf("the pages have %d changes, want each of the %d once", len(read), changes)
+	}
+	for _, cursor := range []string{"x", "-1"} {
+		if got := h.get(t, path+"?cursor="+cursor, auth.Employee, "anna"); got.problem(t).Field != "cursor" {
+			t.Errorf("the cursor %s: %d %s, want a refusal that names it", cursor, got.status, got.body)
 		}
 	}
 }

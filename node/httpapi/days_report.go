@@ -117,7 +117,7 @@ func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader,
 	r.query.From = dates.From
 	r.query.To = dates.To
 	r.run = payroll.Export{From: dates.From, To: dates.To, Group: group}
-	err := a.store.AtHome(c.ctx, r.query.Company, func(home string) error { return r.prepare(c, home) })
+	err := a.deps.Homes.AtHome(c.ctx, r.query.Company, func(home string) error { return r.prepare(c, home) })
 	if err != nil || !withDays {
 		return r, err
 	}
@@ -161,7 +161,7 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	if err := a.checkGroup(c, home, &r.run); err != nil {
 		return err
 	}
-	if r.run.Periods, err = a.store.periodsSince(c.ctx, region.Name(home), q.Company, q.From); err != nil {
+	if r.run.Periods, err = a.store.PeriodsSince(c.ctx, region.Name(home), q.Company, q.From); err != nil {
 		return err
 	}
 	if !r.withDays {
@@ -266,7 +266,7 @@ func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridP
 		}
 		return people, nil
 	}
-	err = a.store.AtHome(ctx, r.query.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(ctx, r.query.Company, func(home string) (err error) {
 		if r.sums {
 			people, err = a.store.SummedPeople(ctx, home, r.query, listed, r.look)
 			return err

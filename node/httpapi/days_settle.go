@@ -60,27 +60,23 @@ func covering(sources wireComplete, settled timesheet.Settled) coverage {
 	return coverage{wireComplete: sources, Settled: settled}
 }
 
+// settleDays folds the days whose hours are paid in a range.
 func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
 	if r.Only != nil && len(r.Only) == 0 {
 		return timesheet.Settled{Done: true}, nil
 	}
-	return a.store.bringUpToDate(c, r)
-}
-
-// foldPaidDays folds the days whose hours are paid in a range.
-func (b *backend) foldPaidDays(c *call, r *reliance) (timesheet.Settled, error) {
 	ctx, cancel := tempo.WithTimeout(c.ctx, r.patience)
 	defer cancel()
 	began := time.Now()
-	if deleting, err := b.IsDeleting(ctx, string(r.Home), r.Company, r.From); err != nil || deleting {
+	if deleting, err := a.store.IsDeleting(ctx, string(r.Home), r.Company, r.From); err != nil || deleting {
 		return timesheet.Settled{After: r.After}, err
 	}
-	periods, err := b.periodsSince(ctx, r.Home, r.Company, r.From)
+	periods, err := a.store.PeriodsSince(ctx, r.Home, r.Company, r.From)
 	if err != nil {
 		return timesheet.Settled{}, err
 	}
 	r.From = days.PaidFrom(r.From, r.To, periods)
-	return b.fold(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
+	return a.deps.Settle(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
 }
 
 // mayBePending reports whether anyone's days up to a date may be waiting for a refold.

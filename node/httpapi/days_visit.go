@@ -70,7 +70,7 @@ func (a *API) visit(c *call) (reply, error) {
 
 	var v *store.Visit
 	var balance *store.VisitBalance
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if v, err = a.store.Visit(c.ctx, home, q); err == nil && v.Flexitime {
 			balance, err = a.store.VisitBalance(c.ctx, home, q, v.Today)
 		}

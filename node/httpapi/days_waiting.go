@@ -51,7 +51,7 @@ func (a *API) searchWaiting(c *call, p *parameters, unflagged bool, describe fun
 		return reply{}, p.err
 	}
 	var body any
-	err := a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		s := &waitingSearch{Query: inbox.Query{Scope: scope, From: from, To: to}, c: c, home: home}
 		if s.company, err = a.company(c, home, board.Look{Fresh: true}); err != nil {
 			return err

@@ -25,9 +25,6 @@ func (a *API) draftFor(c *call, wanted bool) (*effect.Draft, error) {
 	if !wanted {
 		return nil, nil
 	}
-	if err := a.store.require(withDays | withApp); err != nil {
-		return nil, err
-	}
 	draft := new(effect.Draft)
 	c.ctx = change.WithObserver(c.ctx, draft.AddPlan)
 	return draft, c.by().Check(auth.ReadTotals)
@@ -47,13 +44,13 @@ func (a *API) impact(c *call, draft *effect.Draft) (impact *effect.Impact, err e
 	if err != nil {
 		return nil, err
 	}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
 		}
 		scope := effect.Scope{Home: region.Name(home), Company: c.caller.Company, Today: co.today(), Now: c.at, Patience: impactPatience, Prices: prices}
-		impact, err = draft.Preview(c.ctx, a.store.Store, scope)
+		impact, err = draft.Preview(c.ctx, a.store, scope)
 		return err
 	})
 	return impact, err

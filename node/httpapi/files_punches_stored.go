@@ -69,7 +69,7 @@ type storedFiles struct {
 
 func (s storedFiles) atHome(ctx context.Context, do func(home, company string) error) error {
 	company := s.call.caller.Company
-	return s.api.store.AtHome(ctx, company, func(home string) error { return do(home, company) })
+	return s.api.deps.Homes.AtHome(ctx, company, func(home string) error { return do(home, company) })
 }
 
 func (s storedFiles) punches(ctx context.Context, days map[string][]attendance.Date, limit int) (map[string][]undo.Stored, error) {
@@ -93,9 +93,6 @@ func (s storedFiles) Recorded(ctx context.Context, days punchfile.Days) (map[str
 
 // Voids implements punchfile.Source.
 func (s storedFiles) Voids(ctx context.Context, from, to attendance.Date, into *undo.Voids) error {
-	if err := s.api.store.require(withTimesheet | withRoster); err != nil {
-		return err
-	}
 	var corrections []timesheet.Entry
 	var badges []undo.Badge
 	err := s.atHome(ctx, func(home, _ string) (err error) {
@@ -188,7 +185,7 @@ func (s storedFiles) SaveRecords(ctx context.Context, put, gone []*undo.Record) 
 func (s storedFiles) People(ctx context.Context) (everyone []table.RosterName, err error) {
 	var list []people.Person
 	q := people.Query{Scope: board.Scope{Company: s.call.caller.Company}, Limit: table.MaxTimecardPeople + 1}
-	err = s.api.store.AtHome(ctx, q.Company, func(home string) (err error) {
+	err = s.api.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
 		list, _, err = s.api.store.Staff(ctx, home, &q, board.Look{Fresh: true})
 		return err
 	})
@@ -201,7 +198,7 @@ func (s storedFiles) People(ctx context.Context) (everyone []table.RosterName, e
 
 // Company implements punchfile.Roster.
 func (s storedFiles) Company(ctx context.Context) (found table.TimecardCompany, err error) {
-	err = s.api.store.AtHome(ctx, s.call.caller.Company, func(home string) error {
+	err = s.api.deps.Homes.AtHome(ctx, s.call.caller.Company, func(home string) error {
 		co, err := s.api.company(s.call, home, board.Look{Fresh: true})
 		found.Settings = co.Settings
 		return err
@@ -216,7 +213,7 @@ func (s storedFiles) Company(ctx context.Context) (found table.TimecardCompany, 
 func (s storedFiles) PlannedZones(ctx context.Context, q table.PlanQuery) (plan table.PlanPage, err error) {
 	var page rota.Page
 	span := board.Span{Scope: board.Scope{Company: s.call.caller.Company, Employee: q.Employee}, From: q.From, To: q.To, After: q.Cursor, Limit: q.Limit}
-	err = s.api.store.AtHome(ctx, span.Company, func(home string) (err error) {
+	err = s.api.deps.Homes.AtHome(ctx, span.Company, func(home string) (err error) {
 		page, _, err = s.api.store.Rota(ctx, home, span, board.Look{Fresh: true})
 		return err
 	})

@@ -158,7 +158,7 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	q.MaxBytes = c.maxBody()
 	q.MaxRows = maxRosterEntries
 	return a.withImportBody(c, func() (reply, error) {
-		result, err := c.importBody(store.Roster(a.store.Roster, c.by(), c.ifMatch()), kind, &q)
+		result, err := c.importBody(store.Roster(a.store, c.by(), c.ifMatch()), kind, &q)
 		if err == nil && q.Part == 0 && onlyOwnPay(&result) {
 			return reply{}, change.ErrOwnPay
 		}

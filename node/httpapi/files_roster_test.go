@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"strings"
@@ -10,12 +9,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/roster"
 )
-
-func (r *rosterOf) SaveHolidays(_ context.Context, _ roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
-	return make([]roster.Outcome, len(list)), nil
-}
 
 func TestAnImportReportsHowItReadTheFile(t *testing.T) {
 	book := excelize.NewFile()
@@ -39,7 +33,8 @@ func TestAnImportReportsHowItReadTheFile(t *testing.T) {
 		status, saved int
 		want          string
 	}{
-		{"employees?dry_run=1", workbook.String(), 200, 1, `"ignored":["Shoe size"]`},
+		{"employees?dry_run=1", workbook.String(), 200, 0, `"ignored":["Shoe size"]`},
+		{"employees?dry_run=1", workbook.String(), 200, 0, `"created":1`},
 		{"employees?sheet=Other", workbook.String(), 400, 0, `"candidates":["Sheet1"]`},
 		{"employees", dates, 400, 0, `"code":"ambiguous_date_order"`},
 		{"employees?date_order=dmy", dates, 200, 1, `"date_order":"dmy"`},
@@ -49,13 +44,12 @@ func TestAnImportReportsHowItReadTheFile(t *testing.T) {
 		{"employees", "employee,name\nanna,Anna\n" + strings.Repeat("x,\n", 1500), 413, 1, `"result":{"read":1001,"created":1,`},
 		{"holidays?calendar=berlin", calendar, 200, 0, `"read":1`},
 	} {
-		r := &rosterOf{sheets: newSheets(t)}
-		h := newHarness(t, withSheets(r.sheets), withPeople(r))
+		s := newShop(t)
+		h := s.serve(t)
 		got := h.send(t, request{method: "POST", path: "/v1/roster/" + c.path, body: c.body, authorization: h.as(t, auth.Manager, "boss"),
 			header: http.Header{"Content-Type": {"application/octet-stream"}}})
-		if got.status != c.status || len(r.saved) != c.saved || !strings.Contains(string(got.body), c.want) ||
-			r.change.DryRun != strings.Contains(c.path, "dry_run") {
-			t.Errorf("%s: %d %s, %d saved with %+v; want %d with %s, %d saved", c.path, got.status, got.body, len(r.saved), r.change, c.status, c.want, c.saved)
+		if saved := s.employees(); got.status != c.status || len(saved) != c.saved || !strings.Contains(string(got.body), c.want) {
+			t.Errorf("%s: %d %.500s, %d saved; want %d with %s, %d saved", c.path, got.status, got.body, len(saved), c.status, c.want, c.saved)
 		}
 	}
 }

@@ -12,12 +12,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestEmployeesCannotReportForSources(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s))
+	h := newHarness(t)
 	anna := h.as(t, auth.Employee, "anna")
 	one := func() string { return `{"id":"` + idAt(0) + `","employee":"anna","kind":"in","source":"canary"}` }
 	for _, header := range []http.Header{nil, {punch.WaitingHeader: {"0; source=gate"}}} {
@@ -27,7 +25,7 @@ func TestEmployeesCannotReportForSources(t *testing.T) {
 			200: {path: "/v1/punches/batch", body: `{"punches":[` + one() + `]}`},
 		} {
 			r.method, r.authorization, r.header = "POST", anna, header
-			if got, told := h.send(t, r), s.contacts.take(); got.status != want || told != nil {
+			if got, told := h.send(t, r), h.contacts.take(); got.status != want || told != nil {
 				t.Errorf("%s with %v: %d, told %q; want %d and no contact", r.path, header, got.status, told, want)
 			}
 		}
@@ -39,13 +37,13 @@ func TestEmployeesCannotReportForSources(t *testing.T) {
 		t.Fatal(err)
 	}
 	h.send(t, request{method: "POST", path: "/v1/punches", body: one(), authorization: "Bearer " + canary})
-	if told := s.contacts.take(); len(told) != 1 {
+	if told := h.contacts.take(); len(told) != 1 {
 		t.Errorf("the canary's punch told %q, want its contact", told)
 	}
 }
 
 func TestBadBytesInAnyURLAreInvalid(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newHarness(t)
 	wildcard := regexp.MustCompile(`\{\w+\}`)
 	for _, rt := range h.routes() {
 		for _, bad := range []string{"%ff", "%00"} {
@@ -65,7 +63,7 @@ func TestBadBytesInAnyURLAreInvalid(t *testing.T) {
 }
 
 func TestCorrectionTimesOutOfRangeAreInvalid(t *testing.T) {
-	h := newHarness(t, withSheets(newSheets(t)))
+	h := newStaffedShop(t).serve(t)
 	const shift = `"op":"shift","source":"gate","by_seconds":60,`
 	for fields, want := range map[string]string{
 		`"op":"add","kind":"in","at":"9999-12-31T23:59:59-23:00"`:      "at",
@@ -83,12 +81,9 @@ func TestCorrectionTimesOutOfRangeAreInvalid(t *testing.T) {
 }
 
 func TestConcurrentWrongPINsAreLimited(t *testing.T) {
-	hash, err := roster.HashPIN("4711")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s), withPeople(&rosterOf{sheets: s, pins: map[string]string{"anna": hash}}))
+	s := newShop(t)
+	s.hireWithPIN("anna")
+	h := s.serve(t)
 	guess := request{method: "POST", path: "/v1/people/anna/pin", authorization: h.as(t, auth.Kiosk, "gate"), body: `{"pin":"4711"}`}
 	for range maxWrongPINs + 1 {
 		if got := h.send(t, guess); got.status != 200 {

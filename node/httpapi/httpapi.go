@@ -1,6 +1,6 @@
-// Package httpapi is the public HTTP API. It decodes requests, calls the recorder or the reader, and encodes the
-// response. No other package maps errors to HTTP statuses for this API. It neither decides where a punch goes nor stores
-// anything, and it asks package access what a caller may do. Its tests check it against the contract in openapi.yaml.
+// Package httpapi is the public HTTP API. It decodes requests, calls the recorder or the store, and encodes the
+// response. No other package maps errors to HTTP statuses for this API. It neither decides where a punch goes nor holds any
+// SQL, and it asks package access what a caller may do. Its tests check it against the contract in openapi.yaml.
 //
 // routes.go lists every operation with its handler. The files of the handlers begin with their subject in node/internal.
 package httpapi
@@ -20,13 +20,12 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -77,44 +76,31 @@ type Reader interface {
 	List(ctx context.Context, q punch.Query) ([]punch.Receipt, error)
 }
 
-// Pages serves the pages that people open in a browser. Serve returns the status of its response, or 0 if it has no page
-// for the request.
+// Pages serves the pages that people open in a browser.
 type Pages interface {
+	// Serve returns the status of its response, or 0 if it has no page for the request.
 	Serve(w http.ResponseWriter, r *http.Request) (status int)
+	// Version changes with the pages. The response to a visit names it, so that a phone notices that its pages are outdated.
+	Version() string
 }
 
-// Deps are the parts that the API calls and reports to. Recorder, Reader, Auth, Gate, Levels, Cluster, Ready, Draining,
-// ClockWrong, Clock, Log, Meter and Tracer are required. All other fields may be nil.
+// Deps are the parts that the API calls and reports to. All are required, unless their comments say otherwise.
 type Deps struct {
 	Recorder punch.Recorder
 	Reader   Reader
-	// Homes and Attendance read what is derived from punches. If Attendance is nil, those routes respond with
-	// unavailable.
-	Homes      Homes
-	Attendance Attendance
-	// Timesheet stores corrections, decisions and periods.
-	Timesheet Timesheet
+	Imports  ImportLog
+	Store    *crdb.DB
+	Homes    Homes
 	// Corrected is called for each stored correction and decision, so that the affected days are folded again soon.
 	Corrected func(home region.Name, company string, e *timesheet.Entry)
-	// Settle brings days up to date before they are totalled, exported or closed. With nil they are read as stored.
-	Settle func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled
-	// Roster says who works when. With nil, its routes answer unavailable.
-	Roster Roster
-	// Sessions stores the sessions of devices that sign in with a one-time code. With nil, no device can sign in that
-	// way.
-	Sessions Sessions
-	// Leavers ends the access of people who have left. With nil, they keep it.
-	Leavers Leavers
-	// Contacts receives what devices report about the punches that they still hold. With nil, the reports are dropped.
+	// Settle brings days up to date before they are totalled, exported or closed.
+	Settle   func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled
+	Leavers  Leavers
 	Contacts Contacts
-	// Feed and Exports tell other systems about days. With nil, their routes answer unavailable.
-	Feed    Feed
-	Exports feed.ExportStore
-	// App serves the routes of the manager's application, and is a *crdb.DB. With nil, they answer unavailable.
-	App store.Released
+	Feed     Feed
 	// Providers are the identity providers whose codes this node exchanges. There may be none.
 	Providers []*provider.Provider
-	// SignIn signs people in by e-mail, passkey or recovery code. With nil, its routes answer unavailable.
+	// SignIn signs people in by e-mail, passkey or recovery code.
 	SignIn *signin.Service
 	// Sealer is woken when a period is closed, and holds the seal keys. With nil, this node has no key.
 	Sealer *sealing.Sealer
@@ -125,19 +111,18 @@ type Deps struct {
 	Auth   Authenticator
 	Gate   Gate
 	Levels Levels
-	// ResendSince returns since when devices must send recorded punches again, or "". With nil, they never must.
+	// ResendSince returns since when devices must send recorded punches again, or "".
 	ResendSince func() string
-	// Swamped reports whether a refusal for overload should close its connection. With nil, it never does.
+	// Swamped reports whether a refusal for overload should close its connection.
 	Swamped func() bool
-	// Arrival reports whether the caller of a request has already disconnected. With nil, every caller counts as
-	// connected.
+	// Arrival reports whether the caller of a request has already disconnected.
 	Arrival func(ctx context.Context) admission.Arrival
-	// Full reports whether a punch of a company would wait too long for its write. The API asks before it
-	// begins any work for the punch. With nil, none would.
+	// Full reports whether a punch of a company would wait too long for its write. The API asks before it begins any work
+	// for the punch.
 	Full    func(company string) (home region.Name, full bool)
 	Cluster *region.Cluster
 	Ready   func() bool // reports whether the node may be sent punches
-	// Withholds reports whether /v1/regions shows a region as unavailable to a company. It may be nil.
+	// Withholds reports whether /v1/regions shows a region as unavailable to a company.
 	Withholds func(from region.Name, company string) bool
 	// Draining reports whether the node has begun to drain, or its region is evacuated. Every response then closes its
 	// connection, so that the client moves to another node before the shutdown could cut off one of its requests.
@@ -166,10 +151,9 @@ const (
 
 // API is the public HTTP API, an http.Handler.
 type API struct {
-	cfg Config
-	// Handlers take the hooks of deps, none of which is nil, and reach every database through store.
+	cfg     Config
 	deps    Deps
-	store   *backend
+	store   *crdb.DB
 	handler http.Handler
 	metrics *instruments
 	tracer  trace.Tracer
@@ -204,9 +188,8 @@ func New(cfg Config, deps Deps) (*API, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	db := adapt(&deps)
 	a := &API{
-		cfg: cfg, deps: deps, store: db, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
+		cfg: cfg, deps: deps, store: deps.Store, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
 		full:         newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
 		degraded:     newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
 		reading:      fairshare.NewRoom(maxReads),
@@ -217,8 +200,8 @@ func New(cfg Config, deps Deps) (*API, error) {
 		hashing:      fairshare.NewSlots(maxPINChecks, maxPINChecks-1),
 		logLimiter:   rate.Sometimes{Interval: logInterval},
 		panicLimiter: rate.Sometimes{Interval: logInterval},
-		counts:       newCountCache(days.DefaultCountCacheConfig(), db, &deps), codes: newCodeLimit(), eventsFor: eventsFor,
-		settled: newSettledBoards(), folded: newFoldedBoards(), probe: newWriteProbe(db.ProbeWrite),
+		counts:       newCountCache(days.DefaultCountCacheConfig(), deps.Store, &deps), codes: newCodeLimit(), eventsFor: eventsFor,
+		settled: newSettledBoards(), folded: newFoldedBoards(), probe: newWriteProbe(deps.Store.ProbeWrite),
 	}
 	var err error
 	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {

@@ -42,7 +42,7 @@ func (a *API) listLeave(c *call) (reply, error) {
 		Next     string            `json:"next,omitempty"`
 	}
 	var list []leave.Request
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		list, err = a.store.LeaveRequests(c.ctx, home, q)
 		return err
 	})
@@ -92,7 +92,7 @@ func (a *API) todayOf(c *call, employee string) (today attendance.Date, err erro
 	if err := a.authorizeLeave(c, employee); err != nil {
 		return 0, err
 	}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		loc, err := a.zoneOf(c, home, employee)
 		if err == nil {
 			today = attendance.DateOf(c.at.In(loc))
@@ -174,7 +174,7 @@ func (a *API) leaveBalances(c *call) (reply, error) {
 
 	var account *leave.Account
 	var inLieu, banked *leave.InLieu
-	err := a.store.AtHome(c.ctx, s.Company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, s.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
@@ -225,7 +225,7 @@ func (a *API) readAllowances(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var policy leave.Policy
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		policy, err = a.store.LeavePolicy(c.ctx, home, c.caller.Company)
 		return err
 	})
@@ -244,7 +244,7 @@ func (a *API) readPersonalAllowances(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var account *leave.Account
-	err := a.store.AtHome(c.ctx, s.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, s.Company, func(home string) (err error) {
 		account, err = a.store.LeaveAccount(c.ctx, home, s)
 		return err
 	})

@@ -47,7 +47,7 @@ func (a *API) overtimeBank(c *call) (reply, error) {
 	}
 	defer release()
 	var body wireBank
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
@@ -172,7 +172,7 @@ func (a *API) bankPayouts(c *call, co *company, q bank.Query) (all map[string][]
 	}
 	q.Company = c.caller.Company
 	q.Today = co.today()
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		all, err = a.store.BankPayouts(c.ctx, home, q)
 		return err
 	})

@@ -51,7 +51,7 @@ func (a *API) flexitime(c *call) (reply, error) {
 	}
 	defer release()
 	var body wireFlexitime
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true, Nearby: !q.Primary})
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (a *API) flexitime(c *call) (reply, error) {
 func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statement bool, body *wireFlexitime) error {
 	limit := q.Limit
 	q.Limit++
-	accounts, err := a.store.flexitime.FlexitimeAccounts(c.ctx, home, q)
+	accounts, err := a.store.FlexitimeAccounts(c.ctx, home, q)
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
@@ -91,9 +91,9 @@ func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statem
 	body.FoldsPending = !covered.Done
 
 	if statement {
-		body.Employees, body.Entries, err = a.store.flexitimeStatement(c.ctx, home, q, accounts[0])
+		body.Employees, body.Entries, err = a.monthOfFlexitime(c.ctx, home, q, accounts[0])
 	} else {
-		body.Employees, err = a.store.flexitime.FlexitimeBalances(c.ctx, home, q)
+		body.Employees, err = a.store.FlexitimeBalances(c.ctx, home, q)
 	}
 	for i := range body.Employees {
 		covered.lacks(body.Employees[i].Seconds == nil || body.Employees[i].Uncounted > 0)
@@ -102,10 +102,11 @@ func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statem
 	return err
 }
 
-func (db app) monthOfFlexitime(
+// monthOfFlexitime returns the balance of one account, and its lines in the month of the query's date.
+func (a *API) monthOfFlexitime(
 	ctx context.Context, home string, q ledger.FlexitimeQuery, opened ledger.FlexitimeBalance,
 ) ([]ledger.FlexitimeBalance, []ledger.Line, error) {
-	account, err := db.FlexitimeLedger(ctx, home, q, opened)
+	account, err := a.store.FlexitimeLedger(ctx, home, q, opened)
 	if err != nil {
 		return nil, nil, err
 	}

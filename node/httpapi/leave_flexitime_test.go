@@ -2,32 +2,30 @@ package httpapi
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-func (s *sheets) FlexitimeAccounts(_ context.Context, _ string, q ledger.FlexitimeQuery) (list []ledger.FlexitimeBalance, err error) {
-	for _, p := range s.people {
-		if p.Employee > q.After && len(list) < q.Limit && (q.Team == "" || q.Team == p.Team) && (q.Only == nil || slices.Contains(q.Only, p.Employee)) {
-			list = append(list, ledger.FlexitimeBalance{Employee: p.Employee, From: q.Date, Seconds: new(int64)})
-		}
-	}
-	return list, nil
-}
-
-func (s *sheets) FlexitimeBalances(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
-	return s.FlexitimeAccounts(ctx, home, q)
-}
-
 func TestFlexitimeKeepsToTheCallersReachAndAdmitsUnsettledDays(t *testing.T) {
 	var done bool
-	h := newHarness(t, withSheets(newSheets(t)), func(_ *Config, d *Deps) {
+	s := newShop(t)
+	for _, id := range []string{"anna", "ben", "carl"} {
+		s.apply(change.Employees{{
+			ID: id, Name: id, Flexitime: roster.Cell[int64]{Set: true},
+			FlexitimeFrom: roster.Cell[attendance.Date]{Set: true, Value: attendance.DateOf(now) - 28},
+		}})
+	}
+	s.fold(attendance.DateOf(now)-28, attendance.DateOf(now)-28)
+	s.hear(board.Contact{Source: "gate", LastContact: now})
+	h := s.serve(t, func(_ *Config, d *Deps) {
 		d.Settle = func(_ context.Context, s timesheet.Settlement, _ time.Duration) timesheet.Settled {
 			return timesheet.Settled{Done: done && s.Balances}
 		}

@@ -28,7 +28,7 @@ func (a *API) addBalanceEntry(c *call) (reply, error) {
 		return reply{}, err
 	}
 	if e.Entry.Type == ledger.Payout && e.Entry.Kind == "" && !e.Overdraw {
-		err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) error { return a.settleFlexitime(c, home, e.Employee) })
+		err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error { return a.settleFlexitime(c, home, e.Employee) })
 		if err != nil {
 			return reply{}, err
 		}
@@ -85,7 +85,7 @@ func (a *API) listPayouts(c *call) (reply, error) {
 		Payouts []ledger.Listed `json:"payouts"`
 		Next    string          `json:"next,omitempty"`
 	}
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		body.Payouts, err = a.store.Payouts(c.ctx, home, q)
 		return err
 	})

@@ -24,7 +24,7 @@ func (a *API) inviteByMail(c *call) (reply, error) {
 		return reply{}, punch.Retryable(punch.Unavailable, time.Minute, "this node sends no e-mail; its operator must set --mail-server", nil)
 	}
 	var result notify.Invited
-	err = a.store.AtHome(c.ctx, in.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, in.Company, func(home string) (err error) {
 		result, err = a.store.InviteByMailAs(c.ctx, c.by(), home, in, c.at)
 		return err
 	})
@@ -44,7 +44,7 @@ func (a *API) subscription(c *call) (reply, error) {
 		return c.answerMailPage(http.StatusNotFound, notify.UnknownLinkPage()), nil
 	}
 	var page string
-	err := a.store.AtHome(c.ctx, company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, company, func(home string) error {
 		person, err := a.store.Subscriber(c.ctx, home, company, employee, q.Get("key"))
 		if err == nil && c.r.Method == http.MethodPost {
 			err = a.chooseMail(c.ctx, company, person, q.Get("choice"))

@@ -23,7 +23,7 @@ func (a *API) readPush(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var choice notify.Choice
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		choice, err = a.store.PushChoice(c.ctx, home, c.caller.Company, c.caller.Employee)
 		return err
 	})

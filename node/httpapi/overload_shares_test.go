@@ -37,9 +37,9 @@ func (h *harness) getWithToken(ctx context.Context, path, token string) *httptes
 	return w
 }
 
-// stalled is a feed and an export store that reports each request and then holds it until done is closed.
+// stalled is a feed and a directory that reports each request and then holds it until done is closed.
 type stalled struct {
-	rowsOf
+	idle
 	numbered
 	status chan int
 	done   <-chan struct{}
@@ -51,15 +51,9 @@ func (s *stalled) hold() error {
 	return context.Canceled
 }
 
-func (s *stalled) AtHome(_ context.Context, _ string, read func(string) error) error {
-	return read("eu-west")
-}
+func (s *stalled) AtHome(context.Context, string, func(string) error) error { return s.hold() }
 
 func (s *stalled) Wait(context.Context, string, int64) (int64, error) { return 0, s.hold() }
-
-func (s *stalled) ExportMark(context.Context, string, feed.ExportQuery) (string, error) {
-	return "", s.hold()
-}
 
 func TestLongRequestsAreSharedBetweenCompaniesAndCallers(t *testing.T) {
 	for path, q := range map[string]quota{
@@ -67,8 +61,8 @@ func TestLongRequestsAreSharedBetweenCompaniesAndCallers(t *testing.T) {
 	} {
 		t.Run(q.what, func(t *testing.T) {
 			s := &stalled{}
-			h := newHarness(t, withSheets(newSheets(t)), func(_ *Config, d *Deps) {
-				d.Auth, d.Feed, d.Exports, d.Homes = &plainTokens{Authenticator: d.Auth}, s, s, s
+			h := newHarness(t, func(_ *Config, d *Deps) {
+				d.Auth, d.Feed, d.Homes = &plainTokens{Authenticator: d.Auth}, s, s
 			})
 			for range 2 { // the second round needs the slots that the first one released
 				ctx, leave := context.WithCancel(t.Context())

@@ -99,6 +99,12 @@ func (a *API) freshness(p *parameters) board.Look {
 	return board.Look{Fresh: p.flag("fresh") && a.deps.Levels.Level() < region.CachedBoards}
 }
 
+// presentRows is for a read that must see every committed change. A standby that has caught up may serve it, unless the caller
+// asks for fresh rows.
+func (a *API) presentRows(p *parameters) board.Look {
+	return board.Look{Fresh: true, Nearby: !a.freshness(p).Fresh}
+}
+
 // flag reports whether a parameter is 1.
 func (p *parameters) flag(name string) bool {
 	s := p.values.Get(name)

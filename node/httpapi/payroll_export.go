@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/files/xlsx"
@@ -147,7 +148,7 @@ func (a *API) newPayExport(c *call, q *payExportQuery) *payroll.Export {
 	run := &payroll.Export{From: q.From, To: q.To, MadeAt: c.at, Group: q.group}
 	run.Read = func(span board.Span) (people []board.Person, more bool, err error) {
 		span.Company = q.Company
-		err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 			people, more, _, err = a.store.People(c.ctx, home, span, q.look())
 			if err != nil {
 				return err
@@ -170,7 +171,7 @@ func (a *API) newPayExport(c *call, q *payExportQuery) *payroll.Export {
 func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, *company, error) {
 	run := a.newPayExport(c, q)
 	var co company
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, board.Look{Fresh: true}); err != nil {
 			return err
 		}
@@ -178,7 +179,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, *c
 		if err := a.checkGroup(c, home, run); err != nil {
 			return err
 		}
-		if run.Periods, err = a.store.periodsSince(c.ctx, region.Name(home), q.Company, run.From); err != nil {
+		if run.Periods, err = a.store.PeriodsSince(c.ctx, region.Name(home), q.Company, run.From); err != nil {
 			return err
 		}
 		run.Sources, run.Zone = co.completenessOfRun(run)
@@ -216,7 +217,7 @@ func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.L
 	q := store.PayoutQuery{Span: span, Limit: payoutsPage}
 	for {
 		var page []ledger.Listed
-		err := a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 			page, err = a.store.Payouts(c.ctx, home, q)
 			return err
 		})
@@ -235,18 +236,16 @@ func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.L
 	}
 }
 
-// payoutExports adds payouts to the store of a raw export, because that released interface cannot gain a method.
+// payoutExports adds payouts to the store of a raw export.
 type payoutExports struct {
-	feed.ExportStore
-	ledger.FlexitimeStore
-	api  *API
+	*crdb.DB
 	call *call
 }
 
 // ExportPayouts leaves out the reasons, which would take most of the memory.
 func (p payoutExports) ExportPayouts(q *feed.ExportQuery) (map[string][]ledger.Entry, error) {
 	all := map[string][]ledger.Entry{}
-	return all, p.api.eachPayout(p.call, q, func(e *ledger.Listed) {
+	return all, p.call.api.eachPayout(p.call, q, func(e *ledger.Listed) {
 		e.Reason = ""
 		all[e.Employee] = append(all[e.Employee], e.Entry)
 	})
@@ -255,14 +254,14 @@ func (p payoutExports) ExportPayouts(q *feed.ExportQuery) (map[string][]ledger.E
 // ExportBankPayouts reads nothing but the settings of a company without a bank.
 func (p payoutExports) ExportBankPayouts(q *feed.ExportQuery) (map[string][]bank.Payout, error) {
 	var co company
-	err := p.api.store.AtHome(p.call.ctx, q.Company, func(home string) (err error) {
-		co, err = p.api.company(p.call, home, board.Look{Fresh: true})
+	err := p.call.api.deps.Homes.AtHome(p.call.ctx, q.Company, func(home string) (err error) {
+		co, err = p.call.api.company(p.call, home, board.Look{Fresh: true})
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return p.api.bankPayouts(p.call, &co, bank.Query{From: q.From, To: q.To})
+	return p.call.api.bankPayouts(p.call, &co, bank.Query{From: q.From, To: q.To})
 }
 
 // stallWriter extends the write deadline by exportStall before each write. A long download therefore succeeds as long as

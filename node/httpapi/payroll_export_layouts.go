@@ -15,7 +15,7 @@ type wireLayouts struct {
 }
 
 func (a *API) layouts(c *call) (all payroll.Layouts, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		all, err = a.store.ExportLayouts(c.ctx, home, c.caller.Company)
 		return err
 	})
@@ -82,7 +82,7 @@ func (a *API) listPayAmounts(c *call) (reply, error) {
 	}
 	var kinds []string
 	var policy leave.Policy
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		kinds, err = a.store.UsedAbsenceKinds(c.ctx, home, c.caller.Company, change.MaxAbsenceKinds)
 		if err != nil {
 			return err

@@ -77,7 +77,7 @@ func (a *API) changes(c *call) (reply, error) {
 	}
 	var list []feed.Change
 	read := inRoom(a.reading, func(c *call) (_ reply, err error) {
-		list, err = a.store.Changes(c.ctx, c.caller.Company, q.after, q.limit)
+		list, err = a.deps.Feed.Changes(c.ctx, c.caller.Company, q.after, q.limit)
 		return reply{}, err
 	})
 	if _, err := read(c); err != nil {
@@ -109,7 +109,7 @@ func (a *API) awaitChange(c *call, q changesQuery) error {
 	end := time.Now().Add(q.wait - max(0, a.deps.Clock().Sub(c.at)))
 	for !a.deps.Draining() && c.ctx.Err() == nil && time.Now().Before(end) {
 		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))
-		last, err := a.store.Wait(ctx, c.caller.Company, q.after)
+		last, err := a.deps.Feed.Wait(ctx, c.caller.Company, q.after)
 		cancel()
 		if err != nil || last > q.after {
 			return err

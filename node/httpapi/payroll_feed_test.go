@@ -3,19 +3,19 @@ package httpapi
 import (
 	"context"
 	"encoding/csv"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/getkin/kin-openapi/openapi3filter"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -54,8 +54,8 @@ var decodeTexts = sync.OnceFunc(func() {
 	openapi3filter.RegisterBodyDecoder("text/event-stream", openapi3filter.FileBodyDecoder)
 })
 
-// feedOf is a Feed without changes that fails as the sheets do.
-type feedOf struct{ *sheets }
+// feedOf is a Feed without changes that fails as the shop does.
+type feedOf struct{ *shop }
 
 func (f feedOf) Changes(ctx context.Context, company string, _ int64, _ int) ([]feed.Change, error) {
 	return nil, f.AtHome(ctx, company, func(string) error { return nil })
@@ -119,82 +119,22 @@ func TestChangesAreReadByNumber(t *testing.T) {
 	}
 }
 
-// rowsOf is a store of days in memory, three employees and some dates each.
-type rowsOf struct {
-	days    []feed.DayRow
-	punches []feed.PunchRow
-	broken  bool
-	asked   int
-	audited []string // who exported what
-}
-
-func (r *rowsOf) AuditExport(ctx context.Context, _ string, q feed.ExportQuery) error {
-	actor := board.ActorOf(ctx)
-	r.audited = append(r.audited, actor.Name+" "+actor.Role+" "+q.What)
-	return nil
-}
-
-func (r *rowsOf) FoldsPending(context.Context, string, string, attendance.Date) (bool, error) {
-	return false, nil
-}
-
-func (r *rowsOf) ExportMark(context.Context, string, feed.ExportQuery) (string, error) {
-	return fmt.Sprint(len(r.days)), nil
-}
-
-func (r *rowsOf) ExportDays(_ context.Context, _ string, q feed.ExportQuery, after *feed.DayRow, byEmployee bool, limit int) (page []feed.DayRow, _ error) {
-	if r.asked++; r.broken && r.asked > 1 {
-		return nil, fmt.Errorf("the database is gone")
-	}
-	list := slices.Clone(r.days)
-	key := func(d *feed.DayRow) string {
-		if byEmployee {
-			return d.Employee + d.Date.String()
-		}
-		return d.Date.String() + d.Employee
-	}
-	slices.SortFunc(list, func(a, b feed.DayRow) int { return strings.Compare(key(&a), key(&b)) })
-	for _, d := range list {
-		if d.Date >= q.From && d.Date <= q.To && (after == nil || key(&d) > key(after)) && len(page) < limit {
-			page = append(page, d)
-		}
-	}
-	return page, nil
-}
-
-func (r *rowsOf) ExportPunches(_ context.Context, _ string, _ feed.ExportQuery, after *feed.PunchRow, _ int) ([]feed.PunchRow, error) {
-	if after != nil {
-		return nil, nil
-	}
-	return r.punches, nil
-}
-
-func exportHarness(t *testing.T, rows *rowsOf) *harness {
+// newShopWithAYear has an hour of work of three employees on every date of 2024, and on the dates around it.
+func newShopWithAYear(t *testing.T) *shop {
 	t.Helper()
-	for d := range 1200 {
-		for _, e := range []string{"anna", "=bob", "carl"} {
-			date := attendance.DateOf(time.Date(2024, 1, 1+d, 0, 0, 0, 0, time.UTC))
-			rows.days = append(rows.days, feed.DayRow{Employee: e, Date: date, Revision: 1, Document: fmt.Sprintf(
-				`{"company":"acme","employee":%q,"date":%q,"zone":"UTC","status":"present","totals":{"worked_seconds":3600,"late_seconds":-60},"complete":{"until":"2024-01-01T00:00:00Z"},"inputs":{"punches":2}}`,
-				e, date)})
-		}
-	}
-	sheets := &sheets{rules: board.Company{Settings: []attendance.Settings{mustSettings(t)}}}
-	return newHarness(t, func(_ *Config, deps *Deps) { deps.Exports, deps.Attendance, deps.Homes = rows, sheets, sheets })
-}
-
-func mustSettings(t *testing.T) attendance.Settings {
-	t.Helper()
-	s, err := attendance.ParseSettings([]byte(`{"zone":"Europe/Berlin"}`))
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := newShop(t)
+	s.exec(`INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version, zone_version, punches,
+			digest, rules, folded_at, document)
+		SELECT 'eu-west', $1, d::date, e, 1, 1, 'present', 1, '', 2, '', '', now(), format($2, $1::text, e, d::date)
+		FROM generate_series('2023-12-31'::date, '2025-01-01', '1 day') AS d, unnest(ARRAY['anna', '=bob', 'carl']) AS e`,
+		`{"company":"%s","employee":"%s","date":"%s","zone":"UTC","status":"present","totals":{"worked_seconds":3600,"late_seconds":-60},`+
+			`"complete":{"until":"2024-01-01T00:00:00Z"},"inputs":{"punches":2}}`)
 	return s
 }
 
 func TestExportsEndWithALineAboutTheWhole(t *testing.T) {
-	rows := &rowsOf{}
-	h := exportHarness(t, rows)
+	s := newShopWithAYear(t)
+	h := s.serve(t)
 	payroll := h.as(t, auth.Payroll, "p")
 	got := h.send(t, request{method: "GET", path: "/v1/export/days?from=2024-01-01&to=2024-12-31", authorization: payroll})
 	cells, err := csv.NewReader(strings.NewReader(string(got.body))).ReadAll()
@@ -223,15 +163,17 @@ func TestExportsEndWithALineAboutTheWhole(t *testing.T) {
 	if got := h.send(t, request{method: "GET", path: "/v1/export/days?from=2024-01-01&to=2024-01-01", authorization: h.as(t, auth.Employee, "anna")}); got.status != http.StatusForbidden {
 		t.Errorf("an employee: %d, want 403", got.status)
 	}
-	if want := []string{"p payroll days", "p payroll totals"}; !slices.Equal(rows.audited, want) {
-		t.Errorf("the audit log has %q, want %q: an export without rows or with a wrong query is none", rows.audited, want)
+	audited := s.texts(`SELECT actor || ' ' || role || ' ' || split_part(subject, ' ', 1) FROM audit WHERE company_id = $1 AND action = 'export' ORDER BY done_at`)
+	if want := []string{"p payroll days", "p payroll totals"}; !slices.Equal(audited, want) {
+		t.Errorf("the audit log has %q, want %q: an export without rows or with a wrong query is none", audited, want)
 	}
 }
 
 func TestPunchesAreExportedWithSourceAndNote(t *testing.T) {
-	rows := &rowsOf{punches: []feed.PunchRow{{Receipt: punch.Receipt{Employee: "anna", ID: punch.NewID(), Kind: punch.In, PunchedAt: now}, Source: "gate", Note: "@SUM(1)"}}}
-	h := exportHarness(t, rows)
-	got := h.send(t, request{method: "GET", path: "/v1/export/punches?from=2024-01-01&to=2024-01-02", authorization: h.as(t, auth.Payroll, "p")})
+	s := newShop(t)
+	s.record(punch.Request{Employee: "anna", Kind: punch.In, At: now, Note: "@SUM(1)"})
+	h := s.serve(t)
+	got := h.send(t, request{method: "GET", path: "/v1/export/punches?from=2026-03-01&to=2026-03-02", authorization: h.as(t, auth.Payroll, "p")})
 	if !strings.Contains(string(got.body), ",gate,'@SUM(1),") || !strings.Contains(string(got.body), "2026-03-01T08:00:00.123456Z") {
 		t.Errorf("%s", got.body)
 	}
@@ -239,8 +181,20 @@ func TestPunchesAreExportedWithSourceAndNote(t *testing.T) {
 
 // TestABrokenExportBreaksItsConnection holds that a part is never taken for the whole.
 func TestABrokenExportBreaksItsConnection(t *testing.T) {
-	h := exportHarness(t, &rowsOf{broken: true})
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, h.url+"/v1/export/days?from=2024-01-01&to=2024-12-31", nil)
+	const path = "/v1/export/days?from=2024-01-01&to=2024-12-31"
+	s := newShopWithAYear(t)
+	var reads, failing atomic.Int64
+	s.fail = func() error {
+		if reads.Add(1) == failing.Load() {
+			return errors.New("the database is gone")
+		}
+		return nil
+	}
+	h := s.serve(t)
+	h.get(t, path, auth.Payroll, "p")
+	failing.Store(2 * reads.Load()) // the last read of the next export
+
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, h.url+path, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -262,9 +216,7 @@ func TestABrokenExportBreaksItsConnection(t *testing.T) {
 }
 
 func TestExportedRowsSayUpToWhenTheyAreComplete(t *testing.T) {
-	today := attendance.DateOf(now)
-	rows := &rowsOf{days: []feed.DayRow{{Employee: "anna", Date: today - 1, Document: `{"complete":{}}`}}}
-	h := newHarness(t, func(c *Config, d *Deps) { withSheets(newSheets(t))(c, d); d.Exports = rows })
+	h := newStaffedShop(t).serve(t)
 	for what, want := range map[string]string{"days": "2026-03-01T04:00:00", "totals": "2026-03-01T08:40:00"} {
 		for format, line := range map[string]int{"csv": 1, "jsonl": 0} {
 			got := h.get(t, "/v1/export/"+what+"?from=2026-02-28&to=2026-03-01&format="+format, auth.Payroll, "p")

@@ -49,7 +49,7 @@ func (a *API) periods(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, board.Look{}); err != nil {
 			return err
 		}
@@ -93,7 +93,7 @@ func (a *API) setPeriod(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
@@ -129,7 +129,7 @@ func (a *API) setPeriod(c *call) (reply, error) {
 func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err error) {
 	var queued []timesheet.Pending
 	if p.QueueWasEmpty {
-		if queued, err = a.store.foldQueue.Pending(c.ctx, region.Name(home), []string{c.caller.Company}, 1); err != nil {
+		if queued, err = a.store.Pending(c.ctx, region.Name(home), []string{c.caller.Company}, 1); err != nil {
 			return err
 		}
 		queued = slices.DeleteFunc(queued, func(row timesheet.Pending) bool { return row.Employee != "" || row.From != p.From || row.To != p.To })
@@ -142,7 +142,7 @@ func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err er
 	if err != nil || !settled.Done || len(queued) == 0 {
 		return err
 	}
-	return a.store.foldQueue.Done(c.ctx, region.Name(home), queued)
+	return a.store.Done(c.ctx, region.Name(home), queued)
 }
 
 // refold folds every day of a period from its punches.

@@ -106,18 +106,15 @@ func (a *API) takeExportSlot(c *call) (func(), error) {
 // the version of the rows. Because of this order, a device's report that arrives in between can only make the export more
 // complete than it claims.
 func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
-	if err := a.store.require(withDays | withExports); err != nil {
-		return nil, err
-	}
 	var complete feed.Completeness
-	store := a.store.exports
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) error {
+	var source feed.ExportStore = payoutExports{a.store, c}
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
 			return err
 		}
 		if q.localDates {
-			if store, err = a.localExport(c, home, &co, &q.ExportQuery); err != nil {
+			if source, err = a.localExport(c, home, &co, &q.ExportQuery); err != nil {
 				return err
 			}
 		}
@@ -141,7 +138,7 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	return feed.Begin(c.ctx, a.store.withPayouts(c, store), a.store.AtHome, q.ExportQuery, complete)
+	return feed.Begin(c.ctx, source, a.deps.Homes.AtHome, q.ExportQuery, complete)
 }
 
 // stream writes the rows of an export. After an error it aborts the connection, because the status has already been sent

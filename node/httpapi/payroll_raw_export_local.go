@@ -27,7 +27,7 @@ func spanKey(zones [2]string) string { return zones[0] + " " + zones[1] }
 
 // localExport sets the instants of q from its dates, and returns the store to read it from.
 func (a *API) localExport(c *call, home string, co *company, q *feed.ExportQuery) (_ feed.ExportStore, err error) {
-	l := &localPunches{ExportStore: a.store.exports, spans: make(map[string]struct{ Start, End time.Time })}
+	l := &localPunches{ExportStore: a.store, spans: make(map[string]struct{ Start, End time.Time })}
 	cover := func(names [2]string) {
 		s, known := l.spans[spanKey(names)]
 		if known {
@@ -46,7 +46,7 @@ func (a *API) localExport(c *call, home string, co *company, q *feed.ExportQuery
 	cover([2]string{})
 	l.zones, err = a.store.ZonesOn(c.ctx, home, q.Company, q.From, q.To+1)
 	if err != nil || len(l.zones) == 0 {
-		return a.store.exports, err
+		return a.store, err
 	}
 	for _, names := range l.zones {
 		cover(names)

@@ -45,7 +45,7 @@ func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do fu
 	if p.err != nil {
 		return p.err
 	}
-	return a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	return a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		profile, err := a.store.PayProfile(c.ctx, home, c.caller.Company, since)
 		if err != nil {
 			return err
@@ -55,7 +55,7 @@ func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do fu
 			return err
 		}
 		calendar := payroll.Calendar{PayPeriod: profile.PayPeriod, WeekStart: time.Weekday(co.On(co.today()).WeekStart), Today: co.today()}
-		if calendar.Stored, err = a.store.periodsSince(c.ctx, region.Name(home), c.caller.Company, since); err != nil {
+		if calendar.Stored, err = a.store.PeriodsSince(c.ctx, region.Name(home), c.caller.Company, since); err != nil {
 			return err
 		}
 		if !given {
@@ -159,7 +159,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 
 func (a *API) openPoints(c *call, r *chosenRun) (payroll.OpenPoints, error) {
 	hasSites := slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil })
-	return a.store.openPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
+	return a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
 }
 
 // ownPay returns what people did that raises their own pay in a run. It does so for a closed run too, because someone may

@@ -15,7 +15,7 @@ func (a *API) listWebhooks(c *call) (reply, error) {
 	var body struct {
 		Webhooks []webhooks.Webhook `json:"webhooks"`
 	}
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		body.Webhooks, err = a.store.CompanyWebhooks(c.ctx, home, c.caller.Company)
 		return err
 	})

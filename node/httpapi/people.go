@@ -65,7 +65,7 @@ func (a *API) staffToday(c *call, list []people.Person) (attendance.Date, error)
 	if !slices.ContainsFunc(list, func(p people.Person) bool { return slices.ContainsFunc(p.Postings, near) }) {
 		return utc, nil
 	}
-	in, err := rosterfile.Begin(c.ctx, a.store.Roster, roster.Change{Company: c.caller.Company}, c.at)
+	in, err := rosterfile.Begin(c.ctx, a.store, roster.Change{Company: c.caller.Company}, c.at)
 	return in.Change.Today, err
 }
 
@@ -83,7 +83,7 @@ func (a *API) findStaff(c *call, p *parameters, q *people.Query) (list []people.
 	if p.err != nil {
 		return nil, 0, p.err
 	}
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		list, age, err = a.store.Staff(c.ctx, home, q, look)
 		return err
 	})
@@ -213,7 +213,7 @@ func (a *API) listTeams(c *call) (reply, error) {
 	}
 	var teams []string
 	var age time.Duration
-	err := a.store.AtHome(c.ctx, scope.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
 		teams, age, err = a.store.Teams(c.ctx, home, scope, look)
 		return err
 	})

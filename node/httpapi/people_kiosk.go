@@ -101,7 +101,7 @@ func (a *API) people(c *call) (reply, error) {
 		facts store.KioskFacts
 		age   time.Duration
 	)
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		if co, err = a.company(c, home, look); err == nil {
 			list, age, err = a.store.RosterPeople(c.ctx, home, roster.PeopleQuery{Company: c.caller.Company, After: after, Limit: limit + 1}, look)
 		}
@@ -152,7 +152,7 @@ func (a *API) codeKeysOfMe(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var list []roster.Person
-	err := a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		q := roster.PeopleQuery{Company: c.caller.Company, Employee: c.caller.Employee, Limit: 1}
 		list, _, err = a.store.RosterPeople(c.ctx, home, q, board.Look{})
 		return err

@@ -3,14 +3,18 @@ package httpapi
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/change"
 )
 
 func TestAKioskKnowsThePeople(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s), withPeople(&rosterOf{sheets: s}))
+	s := newStaffedShop(t)
+	for _, id := range []string{"anna", "ben", "carl"} {
+		s.apply(change.Badges{{Badge: "04-" + id, Employee: id, From: now.AddDate(0, 0, -7).Truncate(time.Hour)}})
+	}
+	h := s.serve(t)
 	type answer struct {
 		Zone   string       `json:"zone"`
 		People []wirePerson `json:"people"`
@@ -36,12 +40,9 @@ func TestAKioskKnowsThePeople(t *testing.T) {
 }
 
 func TestWrongPINsOfAnEmployeeAreLimited(t *testing.T) {
-	hash, err := roster.HashPIN("4711")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s), withPeople(&rosterOf{sheets: s, pins: map[string]string{"anna": hash}}))
+	s := newShop(t)
+	s.hireWithPIN("anna")
+	h := s.serve(t)
 	check := func(employee, pin string) string {
 		t.Helper()
 		got := h.send(t, request{method: "POST", path: "/v1/people/" + employee + "/pin", authorization: h.as(t, auth.Kiosk, "gate"), body: `{"pin":"` + pin + `"}`})

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"encoding/base64"
 	"slices"
 	"time"
@@ -9,19 +8,10 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
-
-// Roster reads and stores who works when.
-type Roster interface {
-	rosterfile.Store
-	// RosterPage reads at the home of the company. It returns NotHome when the home is in another region.
-	RosterPage(ctx context.Context, home string, q roster.Query, look board.Look) (page roster.Page, age time.Duration, err error)
-	RosterPeople(ctx context.Context, home string, q roster.PeopleQuery, look board.Look) (list []roster.Person, age time.Duration, err error)
-}
 
 // maxRosterPage is the most entries in one response.
 const maxRosterPage = 500
@@ -66,10 +56,10 @@ func (a *API) readRoster(c *call) (reply, error) {
 	var page roster.Page
 	var age time.Duration
 	var version string
-	err = a.store.AtHome(c.ctx, q.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		// The version is read first, so that it is never newer than the entries.
 		if kind == roster.Settings || kind == roster.Schedules {
-			if version, err = a.store.rulesVersion(c.ctx, home, q.Company, kind, look); err != nil {
+			if version, err = a.store.RulesVersion(c.ctx, home, q.Company, kind, look); err != nil {
 				return err
 			}
 		}

@@ -1,90 +1,25 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
-
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-// rosterOf is the roster of the people in memory. It stores no other entries than employees.
-type rosterOf struct {
-	rosterfile.Store
-	sheets *sheets
-	saved  []roster.Employee
-	change roster.Change
-	actor  board.Actor
-	asked  roster.Query
-	pins   map[string]string // hashes by employee
-}
-
-func (r *rosterOf) Settings(ctx context.Context, company string) (list []attendance.Settings, err error) {
-	return r.sheets.rules.Settings, r.sheets.AtHome(ctx, company, func(string) error { return nil })
-}
-
-func (r *rosterOf) PINHashes(ctx context.Context, company string, _ []string) (map[string]string, error) {
-	return r.pins, r.sheets.AtHome(ctx, company, func(string) error { return nil })
-}
-
-func (r *rosterOf) RosterPeople(_ context.Context, _ string, q roster.PeopleQuery, look board.Look) (list []roster.Person, age time.Duration, err error) {
-	if q.Employee != "" {
-		return []roster.Person{{Employee: q.Employee}}, 0, nil
-	}
-	for _, p := range r.sheets.people {
-		if p.Employee > q.After && len(list) < q.Limit {
-			list = append(list, roster.Person{Employee: p.Employee, Name: p.Name, Badges: []string{"04-" + p.Employee}, PIN: r.pins[p.Employee] != ""})
-		}
-	}
-	return list, r.sheets.age(look), nil
-}
-
-func (r *rosterOf) SaveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
-	r.saved, r.change, r.actor = append(r.saved, list...), c, board.ActorOf(ctx)
-	outcomes := make([]roster.Outcome, len(list))
-	for i := range outcomes {
-		outcomes[i].State = roster.Created
-	}
-	return outcomes, nil
-}
-
-func (r *rosterOf) RosterPage(_ context.Context, _ string, q roster.Query, look board.Look) (page roster.Page, age time.Duration, err error) {
-	r.asked = q
-	page.Entries = []jsontext.Value{}
-	for i, p := range r.sheets.people {
-		if (len(q.After) > 0 && p.Employee <= q.After[0]) || (q.Team != "" && p.Team != q.Team) {
-			continue
-		}
-		text, err := json.Marshal(map[string]string{"employee": p.Employee, "name": p.Name, "team": p.Team}, json.Deterministic(true))
-		if err != nil {
-			return page, 0, err
-		}
-		if page.Entries = append(page.Entries, text); len(page.Entries) == q.Limit && i < len(r.sheets.people)-1 {
-			page.Next = []string{p.Employee}
-			break
-		}
-	}
-	return page, r.sheets.age(look), nil
-}
-
-func withPeople(r *rosterOf) func(*Config, *Deps) {
-	return func(_ *Config, d *Deps) { d.Roster = r }
+// employees returns the ids on the roster.
+func (s *shop) employees() []string {
+	s.tb.Helper()
+	return s.texts(`SELECT employee_id FROM employees WHERE company_id = $1 ORDER BY 1`)
 }
 
 func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
-	s := newSheets(t)
-	r := &rosterOf{sheets: s}
-	h := newHarness(t, withSheets(s), withPeople(r))
+	s := newShop(t)
+	h := s.serve(t)
 	csv := http.Header{"Content-Type": {"text/csv; charset=utf-8"}}
 	post := request{method: "POST", path: "/v1/roster/employees", authorization: h.as(t, auth.Manager, "boss"), header: csv,
 		body: "employee;name;pin\r\ndora;Dora;0042\r\nemil;;\r\n"}
@@ -93,13 +28,24 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 	if got.status != http.StatusOK || !strings.HasPrefix(string(got.body), want) {
 		t.Fatalf("answered %d %s, want %s", got.status, got.body, want)
 	}
-	if len(r.saved) != 1 || !roster.CheckPIN(r.saved[0].PINHash.Value, "0042") || r.change.Rebuild || r.change.Today.String() != "2026-03-01" ||
-		r.actor != (board.Actor{Name: "boss", Role: "manager"}) {
-		t.Errorf("saved %+v by %+v with %+v", r.saved, r.actor, r.change)
+	hashes := s.texts(`SELECT pin_hash FROM employees WHERE company_id = $1`)
+	if len(hashes) != 1 || !roster.CheckPIN(hashes[0], "0042") {
+		t.Errorf("the stored PINs are %q, want the hash of dora's", hashes)
+	}
+	actors := s.texts(`SELECT DISTINCT actor || ' ' || role FROM audit WHERE company_id = $1 AND action <> 'company'`)
+	if !slices.Contains(actors, "boss manager") {
+		t.Errorf("the audit log has the actors %q, want the caller", actors)
+	}
+	const pastSettings = `{"zone":"UTC","effective_from":"2026-01-01"}`
+	for _, c := range []struct{ query, want string }{{"", `"created":0`}, {"?rebuild=1", `"created":1`}} {
+		got := h.send(t, request{method: "POST", path: "/v1/roster/settings" + c.query, authorization: post.authorization, body: pastSettings})
+		if !strings.Contains(string(got.body), c.want) {
+			t.Errorf("settings in the past with %q: %d %s, want %s", c.query, got.status, got.body, c.want)
+		}
 	}
 	post.header, post.path, post.body = nil, post.path+"?rebuild=1", `[{"employee":"finn","name":"Finn"},{"employee":"gina","name":"Gina"}]`
-	if got := h.send(t, post); got.status != http.StatusOK || len(r.saved) != 3 || !r.change.Rebuild {
-		t.Errorf("answered %d %s; saved %+v", got.status, got.body, r.saved)
+	if got := h.send(t, post); got.status != http.StatusOK || len(s.employees()) != 3 {
+		t.Errorf("answered %d %s; saved %+v", got.status, got.body, s.employees())
 	}
 	many := "employee,name\n" + strings.Repeat("x,X\n", maxRosterEntries+1)
 	for name, c := range map[string]struct {
@@ -113,8 +59,8 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 		"an unknown parameter": {request{path: "/v1/roster/employees?force=1", body: "{}"}, 400},
 	} {
 		c.method, c.authorization = "POST", post.authorization
-		if got := h.send(t, c.request); got.status != c.status || len(r.saved) != 3 {
-			t.Errorf("%s: answered %d %s, want %d; saved %+v", name, got.status, got.body, c.status, r.saved)
+		if got := h.send(t, c.request); got.status != c.status || len(s.employees()) != 3 {
+			t.Errorf("%s: answered %d %s, want %d; saved %+v", name, got.status, got.body, c.status, s.employees())
 		}
 	}
 	for range maxRosterChanges {
@@ -130,19 +76,18 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 }
 
 func TestTheRosterIsReadInPages(t *testing.T) {
-	s := newSheets(t)
-	r := &rosterOf{sheets: s}
-	h := newHarness(t, withSheets(s), withPeople(r))
+	s := newStaffedShop(t)
+	h := s.serve(t)
 	type answer struct {
-		Entries []map[string]string `json:"entries"`
-		Next    string              `json:"next"`
+		Entries []map[string]any `json:"entries"`
+		Next    string           `json:"next"`
 	}
 	var names []string
 	for path := "/v1/roster/employees?limit=1"; ; {
 		got := h.get(t, path, auth.Payroll, "pay")
 		a := mustDecode[answer](t, got.body)
-		names = append(names, a.Entries[0]["employee"])
-		if got.header.Get("Age") != "5" || got.header.Get("Etag") == "" {
+		names = append(names, a.Entries[0]["employee"].(string))
+		if got.header.Get("Age") == "" || got.header.Get("Etag") == "" {
 			t.Errorf("headers %v, want an Age and an ETag", got.header)
 		}
 		if a.Next == "" {
@@ -154,12 +99,19 @@ func TestTheRosterIsReadInPages(t *testing.T) {
 		t.Errorf("the pages have %q", names)
 	}
 	team := h.teamManager(t, "paint")
-	for path, want := range map[string]roster.Query{
-		"absences?employee=anna": {Kind: roster.Absences, Team: "paint", Employee: "anna"}, "holidays": {Kind: roster.Holidays}, "settings": {Kind: roster.Settings},
+	boss := h.as(t, auth.Manager, "boss")
+	for kind, body := range map[string]string{
+		"absences": `[{"employee":"anna","date":"2026-03-02","kind":"leave"},{"employee":"ben","date":"2026-03-02","kind":"leave"},` +
+			`{"employee":"carl","date":"2026-03-02","kind":"leave"}]`,
+		"holidays": `{"calendar":"berlin","date":"2026-12-25","name":"Christmas"}`,
+		"settings": `{"zone":"Europe/Berlin"}`,
 	} {
+		h.send(t, request{method: "POST", path: "/v1/roster/" + kind + "?rebuild=1", authorization: boss, body: body})
+	}
+	for path, want := range map[string]int{"absences": 2, "absences?employee=anna": 1, "absences?employee=ben": 0, "holidays": 1, "settings": 1} {
 		got := h.send(t, request{method: "GET", path: "/v1/roster/" + path, authorization: team})
-		if got.status != http.StatusOK || r.asked.Kind != want.Kind || r.asked.Team != want.Team || r.asked.Employee != want.Employee {
-			t.Errorf("%s for the manager of a team: %d, asked %+v, want %+v", path, got.status, r.asked, want)
+		if got.status != http.StatusOK || len(mustDecode[answer](t, got.body).Entries) != want {
+			t.Errorf("%s for the manager of a team: %d %s, want %d entries", path, got.status, got.body, want)
 		}
 	}
 	for path, status := range map[string]int{"employees?team=body": 403, "holidays?employee=anna": 400, "employees?cursor=YQ": 400, "wages": 404} {

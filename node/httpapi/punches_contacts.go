@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -14,10 +15,12 @@ import (
 // recorded punch counts as a heartbeat of its source, and the header Punchclock-Waiting adds how many punches the source
 // still holds. The methods are called on the path of a punch, so they must not block.
 type Contacts interface {
-	// Heard notes that a source has sent a punch which is recorded.
+	// HeardFrom notes that a source has sent a punch which is recorded. reporter is the credential that has sent it.
+	HeardFrom(reporter board.Actor, company, source string, at time.Time)
+	// Heard is like HeardFrom, but does not bind the source to a credential.
 	Heard(company, source string, at time.Time)
-	// Report notes what a source says that it still holds.
-	Report(company, source string, w punch.Waiting, at time.Time)
+	// ReportFrom notes what a source says that it still holds.
+	ReportFrom(reporter board.Actor, company, source string, w punch.Waiting, at time.Time)
 	// Ignored counts a header that cannot be read, or that names no source.
 	Ignored()
 }
@@ -53,7 +56,7 @@ func (a *API) heard(c *call, request punch.Request, err error) {
 		return
 	}
 	if header == nil {
-		a.store.reporters.HeardFrom(c.actor(), c.caller.Company, request.Source, c.at)
+		a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, request.Source, c.at)
 		return
 	}
 	w, ok := punch.ParseWaiting(header[0])
@@ -98,7 +101,7 @@ func (a *API) heardItems(c *call, items []item) {
 	// punches, and there is no report that says which.
 	case kept == 0:
 		for _, name := range sources {
-			a.store.reporters.HeardFrom(c.actor(), c.caller.Company, name, c.at)
+			a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, name, c.at)
 		}
 	}
 }
@@ -118,14 +121,14 @@ func (a *API) report(c *call, w punch.Waiting, ok bool, sources []string) {
 	for _, name := range sources {
 		switch {
 		case w.Until.IsZero():
-			a.store.reporters.ReportFrom(c.actor(), c.caller.Company, name, w, c.at)
+			a.deps.Contacts.ReportFrom(c.actor(), c.caller.Company, name, w, c.at)
 		case w.Count > 0: // more of the file follows
 		case c.by().Can(rights.ShiftSource):
 			// Any manager of the whole company may import a terminal's file. The import neither binds the source to that
 			// manager nor clears the source's backlog.
 			a.deps.Contacts.Heard(c.caller.Company, name, fileEnd)
 		default:
-			a.store.reporters.HeardFrom(c.actor(), c.caller.Company, name, fileEnd)
+			a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, name, fileEnd)
 		}
 	}
 }

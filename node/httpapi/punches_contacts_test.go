@@ -43,7 +43,7 @@ func (c *contacts) Heard(company, source string, at time.Time) {
 	c.add("%s %s heard", company, source)
 }
 
-func (c *contacts) Report(company, source string, w punch.Waiting, _ time.Time) {
+func (c *contacts) ReportFrom(_ board.Actor, company, source string, w punch.Waiting, _ time.Time) {
 	oldest := "-"
 	if !w.Oldest.IsZero() {
 		oldest = w.Oldest.Format(time.TimeOnly)
@@ -53,10 +53,6 @@ func (c *contacts) Report(company, source string, w punch.Waiting, _ time.Time) 
 
 func (c *contacts) HeardFrom(_ board.Actor, company, source string, at time.Time) {
 	c.Heard(company, source, at)
-}
-
-func (c *contacts) ReportFrom(_ board.Actor, company, source string, w punch.Waiting, at time.Time) {
-	c.Report(company, source, w, at)
 }
 
 func (c *contacts) Ignored() { c.add("ignored") }
@@ -103,8 +99,7 @@ func TestWhatDevicesReport(t *testing.T) {
 		"a batch without the header, one not recorded": {path: "/batch", body: batch(one("gate"), other("gate")), fail: map[string]error{"e-2": away}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSheets(t)
-			h := newHarness(t, withSheets(s))
+			h := newHarness(t)
 			h.store.fail = func(_ context.Context, employee string) error { return tt.fail[employee] }
 			r := request{method: "POST", path: "/v1/punches" + tt.path, body: tt.body, authorization: h.as(t, auth.Kiosk, "gate")}
 			if tt.header != "" {
@@ -114,7 +109,7 @@ func TestWhatDevicesReport(t *testing.T) {
 			if got.status == http.StatusBadRequest {
 				t.Fatalf("answered %d %s", got.status, got.body)
 			}
-			if lines := s.contacts.take(); !slices.Equal(lines, tt.want) {
+			if lines := h.contacts.take(); !slices.Equal(lines, tt.want) {
 				t.Errorf("told %q, want %q", lines, tt.want)
 			}
 		})
@@ -122,8 +117,7 @@ func TestWhatDevicesReport(t *testing.T) {
 }
 
 func TestContact(t *testing.T) {
-	s := newSheets(t)
-	h := newHarness(t, withSheets(s))
+	h := newHarness(t)
 	kiosk := h.as(t, auth.Kiosk, "gate")
 	for _, tt := range []struct {
 		path, header string
@@ -141,7 +135,7 @@ func TestContact(t *testing.T) {
 			r.header = http.Header{punch.WaitingHeader: {tt.header}}
 		}
 		got := h.send(t, r)
-		if lines := s.contacts.take(); got.status != tt.status || !slices.Equal(lines, tt.want) {
+		if lines := h.contacts.take(); got.status != tt.status || !slices.Equal(lines, tt.want) {
 			t.Errorf("%s with %q: %d %s, told %q, want %d and %q", tt.path, tt.header, got.status, got.body, lines, tt.status, tt.want)
 		}
 	}

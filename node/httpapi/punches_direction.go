@@ -28,7 +28,7 @@ func (a *API) punchDirection(c *call) (reply, error) {
 	date := attendance.DateOf(id.Time().UTC())
 	span := timesheet.Span{Employee: employee, From: date - 2, To: date + 1}
 	var sheet timesheet.Sheet
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		sheet, err = a.store.Sheet(c.ctx, region.Name(home), c.caller.Company, span)
 		return err
 	})

@@ -5,10 +5,16 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
+
+// ImportLog adds imported punches to the history. It is all that the path of a punch asks of the store.
+type ImportLog interface {
+	LogImport(ctx context.Context, by access.Actor, home string, imported history.Import) error
+}
 
 // importLogTimeout limits how long the receipts of recorded punches wait for their entry in the history.
 const importLogTimeout = 2 * time.Second
@@ -40,7 +46,7 @@ func (a *API) logImport(c *call, items []item) {
 	// The caller must not be able to avoid the entry by hanging up.
 	ctx, cancel := tempo.WithTimeout(context.WithoutCancel(c.ctx), importLogTimeout)
 	defer cancel()
-	if err := a.store.LogImport(ctx, c.by(), home, imported); err != nil {
+	if err := a.deps.Imports.LogImport(ctx, c.by(), home, imported); err != nil {
 		a.deps.Log.WarnContext(ctx, "imported punches are recorded, but missing from the history",
 			"company", c.caller.Company, "punches", imported.Punches, "error", err)
 	}

@@ -50,7 +50,7 @@ func (a *API) shifts(c *call) (reply, error) {
 
 	var page rota.Page
 	var age time.Duration
-	err := a.store.AtHome(c.ctx, s.Company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, s.Company, func(home string) error {
 		co, err := a.company(c, home, look)
 		if err != nil {
 			return err

@@ -12,7 +12,7 @@ import (
 const calendarPath = "/v1/shifts.ics"
 
 func (a *API) calendarOf(c *call, s board.Scope, accept func(rota.Link) bool) (page rota.Page, err error) {
-	err = a.store.AtHome(c.ctx, s.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, s.Company, func(home string) (err error) {
 		page, err = a.store.Calendar(c.ctx, home, s, accept)
 		return err
 	})

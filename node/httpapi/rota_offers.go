@@ -65,7 +65,7 @@ func decideClaim(c *call, ref rota.OfferRef) (change.Change, error) {
 // atYesterday calls read at the company's home with yesterday's date. That is the earliest date on which, in some time
 // zone, a shift may not have begun yet.
 func (a *API) atYesterday(c *call, read func(home string, yesterday attendance.Date) error) error {
-	return a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	return a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{})
 		if err != nil {
 			return err

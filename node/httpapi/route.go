@@ -27,7 +27,6 @@ type route struct {
 	priority priority
 	deadline time.Duration // appDeadline if zero
 	travel   travel
-	needs    parts // withStore if zero
 
 	noSpan       bool     // not traced, because health checkers call it constantly
 	readsCaller  bool     // skips checkEmployed, because the handler calls applyRoster when needed
@@ -40,7 +39,6 @@ type route struct {
 	anonymous    bool         // needs no token
 	gated        bool         // passes admission control, in the given class
 	class        admission.Class
-	forwards     bool // this node may pass it to a peer
 }
 
 // appDeadline is the usual deadline of a route. It is long because a node far from the data may have to open a connection
@@ -107,7 +105,6 @@ func (a *API) complete(rt *route) {
 		rt.answer = a.limitReads(rt.answer)
 	case noSteps:
 	}
-	a.store.adaptRoute(rt)
 }
 
 // operation returns the name under which the table of rights lists a request. Each table of the roster has its own.

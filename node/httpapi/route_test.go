@@ -37,7 +37,7 @@ func TestTheTableOfRightsListsEachRouteOnce(t *testing.T) {
 
 func TestAnUnlistedRouteIsClosedToEverybody(t *testing.T) {
 	h := newHarness(t)
-	rt := route{pattern: "GET /v1/new", answer: serveOpenAPI, limits: ofRecord, needs: withPunches}
+	rt := route{pattern: "GET /v1/new", answer: serveOpenAPI, limits: ofRecord}
 	h.complete(&rt)
 	if got := statusOfRoute(h.serve(rt), "/v1/new"); got != 401 {
 		t.Errorf("without a token the status is %d, want 401", got)

@@ -12,94 +12,61 @@ import (
 func (a *API) routeTable() []route {
 	return []route{
 		// Punches.
-		{
-			pattern: "POST /v1/punches", answer: a.record, limits: ofPunches,
-			steps: noSteps, priority: asPunch, deadline: a.cfg.PunchTimeout, travel: stays, needs: withPunches,
-		},
+		{pattern: "POST /v1/punches", answer: a.record, limits: ofPunches, steps: noSteps, priority: asPunch, deadline: a.cfg.PunchTimeout, travel: stays},
 		{
 			pattern: "POST /v1/punches/batch", answer: a.recordBatch, limits: ofPunches,
-			steps: noSteps, priority: asStored, deadline: a.cfg.PunchTimeout, travel: stays, needs: withPunches,
+			steps: noSteps, priority: asStored, deadline: a.cfg.PunchTimeout, travel: stays,
 		},
-		{
-			pattern: "GET /v1/employees/{employee}/punches", answer: a.list, limits: ofPage,
-			steps: limitOnly, deadline: readDeadline, needs: withPunches,
-		},
-		{
-			pattern: "GET /v1/employees/{employee}/punches/{id}", answer: a.find, limits: ofRecord,
-			steps: limitOnly, deadline: readDeadline, needs: withPunches,
-		},
+		{pattern: "GET /v1/employees/{employee}/punches", answer: a.list, limits: ofPage, steps: limitOnly, deadline: readDeadline},
+		{pattern: "GET /v1/employees/{employee}/punches/{id}", answer: a.find, limits: ofRecord, steps: limitOnly, deadline: readDeadline},
 		{
 			pattern: "POST /v1/sources/{source}/contact", answer: a.contact, limits: ofRecord,
-			steps: noSteps, priority: asStored, deadline: readDeadline, travel: stays, needs: withContacts,
+			steps: noSteps, priority: asStored, deadline: readDeadline, travel: stays,
 		},
 		{pattern: "GET /v1/people/{employee}/punches/{id}", answer: a.punchDirection, limits: ofRecord},
 		{pattern: "PUT /v1/me/punches/{id}/place", answer: a.addPlace, limits: ofRecord},
 
 		// Days and corrections.
-		{pattern: "GET /v1/days", answer: a.board, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica, needs: withDays},
+		{pattern: "GET /v1/days", answer: a.board, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
 		{
 			pattern: "GET /v1/days/events", answer: a.dayEvents, limits: ofPage,
-			steps: noSteps, priority: asBoard, deadline: eventsFor + readDeadline, travel: waiting, needs: withFeed,
+			steps: noSteps, priority: asBoard, deadline: eventsFor + readDeadline, travel: waiting,
 		},
-		{pattern: "GET /v1/employees/{employee}/days", answer: a.days, limits: ofPage, deadline: readDeadline, travel: replica, needs: withDays},
-		{pattern: "GET /v1/totals", answer: a.totals, limits: ofPage, priority: asBoard, needs: withDays},
-		{pattern: "GET /v1/me", answer: a.me, limits: ofPage, deadline: readDeadline, needs: withDays},
-		{pattern: "POST /v1/corrections", answer: a.correct, limits: ofRecord, travel: idempotent, needs: withCorrections},
-		{pattern: "GET /v1/corrections", answer: a.corrections, limits: ofPage, deadline: readDeadline, needs: withCorrections},
-		{pattern: "POST /v1/corrections/{id}/decision", answer: a.decide, limits: ofRecord, travel: idempotent, needs: withCorrections},
-		{
-			pattern: "GET /v1/employees/{employee}/days/{date}/history", answer: a.dayHistory, limits: ofPage,
-			deadline: readDeadline, needs: withCorrections,
-		},
+		{pattern: "GET /v1/employees/{employee}/days", answer: a.days, limits: ofPage, deadline: readDeadline, travel: replica},
+		{pattern: "GET /v1/totals", answer: a.totals, limits: ofPage, priority: asBoard},
+		{pattern: "GET /v1/me", answer: a.me, limits: ofPage, deadline: readDeadline},
+		{pattern: "POST /v1/corrections", answer: a.correct, limits: ofRecord, travel: idempotent},
+		{pattern: "GET /v1/corrections", answer: a.corrections, limits: ofPage, deadline: readDeadline},
+		{pattern: "POST /v1/corrections/{id}/decision", answer: a.decide, limits: ofRecord, travel: idempotent},
+		{pattern: "GET /v1/employees/{employee}/days/{date}/history", answer: a.dayHistory, limits: ofPage, deadline: readDeadline},
 		{pattern: "POST /v1/company/holidays", answer: a.addCountryHolidays, limits: ofRecord, deadline: rosterDeadline},
 		{pattern: "GET /v1/employees/{employee}/days/{date}/explanation", answer: a.explainDay, limits: ofPage},
 		{pattern: "GET /v1/missing-clock-outs", answer: a.missingOuts, limits: ofPage, travel: replica},
 		{pattern: "GET /v1/timesheets", answer: a.timesheets, limits: ofPage},
 		{pattern: "GET /v1/waiting-time", answer: a.waitingTime, limits: ofPage, deadline: rosterDeadline},
 		{pattern: "GET /v1/waiting-time/sum", answer: a.waitingSum, limits: ofRecord},
-		{
-			pattern: "POST /v1/waiting-time/decisions", answer: a.decideWaitingTime, limits: ofDocument,
-			deadline: rosterDeadline, travel: idempotent, needs: withStore | withCorrections,
-		},
+		{pattern: "POST /v1/waiting-time/decisions", answer: a.decideWaitingTime, limits: ofDocument, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/attendance-report", answer: a.attendanceReport, limits: ofPage},
 		{
 			pattern: "GET /v1/me/visit", answer: a.visiting(), limits: ofPage,
-			steps: noSteps, deadline: readDeadline, readsCaller: true, pagesVersion: versionOfPages(a.deps.Pages),
+			steps: noSteps, deadline: readDeadline, readsCaller: true, pagesVersion: []string{a.deps.Pages.Version()},
 		},
 
 		// People.
-		{
-			pattern: "GET /v1/me/code-keys", answer: a.codeKeysOfMe, limits: ofRecord,
-			deadline: readDeadline, travel: replica, needs: withDays | withRoster,
-		},
-		{
-			pattern: "GET /v1/roster/{kind}", answer: a.readRoster, limits: ofPage,
-			priority: asBoard, deadline: readDeadline, travel: replica, needs: withDays | withRoster,
-		},
-		{
-			pattern: "POST /v1/roster/{kind}", answer: a.changeRoster, limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, needs: withRoster,
-		},
-		{
-			pattern: "GET /v1/people", answer: a.people, limits: ofPage,
-			priority: asBoard, deadline: readDeadline, travel: replica, needs: withDays | withRoster,
-		},
-		{
-			pattern: "POST /v1/people/{employee}/pin", answer: a.checkPIN, limits: ofPIN,
-			steps: limitOnly, deadline: readDeadline, travel: idempotent, needs: withRoster,
-		},
+		{pattern: "GET /v1/me/code-keys", answer: a.codeKeysOfMe, limits: ofRecord, deadline: readDeadline, travel: replica},
+		{pattern: "GET /v1/roster/{kind}", answer: a.readRoster, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
+		{pattern: "POST /v1/roster/{kind}", answer: a.changeRoster, limits: ofFile, steps: limitOnly, priority: asExport, deadline: rosterDeadline},
+		{pattern: "GET /v1/people", answer: a.people, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
+		{pattern: "POST /v1/people/{employee}/pin", answer: a.checkPIN, limits: ofPIN, steps: limitOnly, deadline: readDeadline, travel: idempotent},
 		{pattern: "GET /v1/teams", answer: a.listTeams, limits: ofPage, travel: replica},
 		{pattern: "GET /v1/employees", answer: a.listEmployees, limits: ofPage, travel: replica},
-		{pattern: "GET /v1/employees/{employee}", answer: a.readEmployee, limits: ofPage, needs: withStore | withRoster},
+		{pattern: "GET /v1/employees/{employee}", answer: a.readEmployee, limits: ofPage},
 		{pattern: "PUT /v1/employees/{employee}", answer: a.editEmployee, limits: ofRecord},
 		{pattern: "PUT /v1/employees/{employee}/badges/{badge}", answer: a.handOverBadge, limits: ofRecord},
 		{pattern: "DELETE /v1/employees/{employee}/badges/{badge}", answer: a.handOverBadge, limits: ofRecord},
 
 		// The company and its history.
-		{
-			pattern: "GET /v1/sources", answer: a.sources, limits: ofPage,
-			priority: asBoard, deadline: readDeadline, travel: replica, needs: withDays,
-		},
+		{pattern: "GET /v1/sources", answer: a.sources, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
 		{pattern: "GET /v1/company", answer: a.getCompany, limits: ofRecord, travel: replica},
 		{pattern: "PUT /v1/company", answer: a.putCompany, limits: ofDocument},
 		{pattern: "GET /v1/company/states", answer: a.companyStates, limits: ofPage},
@@ -122,10 +89,10 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/me/calendar", answer: a.readCalendarLink, limits: ofRecord},
 		{pattern: "PUT /v1/me/calendar", answer: a.setCalendarLink, limits: ofRecord},
 		{pattern: "DELETE /v1/me/calendar", answer: a.endCalendarLink, limits: ofRecord},
-		{pattern: "GET /v1/me/push", answer: a.readPush, limits: ofRecord, needs: withStore},
-		{pattern: "PUT /v1/me/push", answer: a.chooseMailedReminders, limits: ofRecord, needs: withStore},
-		{pattern: "POST /v1/me/push/devices", answer: a.addPushDevice, limits: ofRecord, needs: withStore},
-		{pattern: "DELETE /v1/me/push/devices/{id}", answer: a.removePushDevice, limits: ofRecord, needs: withStore},
+		{pattern: "GET /v1/me/push", answer: a.readPush, limits: ofRecord},
+		{pattern: "PUT /v1/me/push", answer: a.chooseMailedReminders, limits: ofRecord},
+		{pattern: "POST /v1/me/push/devices", answer: a.addPushDevice, limits: ofRecord},
+		{pattern: "DELETE /v1/me/push/devices/{id}", answer: a.removePushDevice, limits: ofRecord},
 		{pattern: "GET /v1/me/rota", answer: a.ownRota, limits: ofPage},
 		{pattern: "GET /v1/shift-offers", answer: a.offers, limits: ofPage},
 		{pattern: "PUT /v1/shift-offers/{date}/{id}", answer: a.offering(newOffer), limits: ofRecord},
@@ -142,10 +109,7 @@ func (a *API) routeTable() []route {
 		{pattern: "PUT /v1/employees/{employee}/work-limits", answer: a.setWorkLimits, limits: ofRecord},
 
 		// Leave and balances.
-		{
-			pattern: "GET /v1/flexitime", answer: a.flexitime, limits: ofPage,
-			priority: asBoard, deadline: flexitimeDeadline, needs: withDays | withFlexitime | withExports,
-		},
+		{pattern: "GET /v1/flexitime", answer: a.flexitime, limits: ofPage, priority: asBoard, deadline: flexitimeDeadline},
 		{pattern: "GET /v1/overtime-bank", answer: a.overtimeBank, limits: ofPage, priority: asBoard, deadline: flexitimeDeadline},
 		{pattern: "GET /v1/leave-requests", answer: a.listLeave, limits: ofPage},
 		{pattern: "POST /v1/leave-requests", answer: a.requestLeave, limits: ofRecord, travel: idempotent},
@@ -160,20 +124,14 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/payouts", answer: a.listPayouts, limits: ofPage},
 
 		// Payroll.
-		{pattern: "GET /v1/periods", answer: a.periods, limits: ofPage, deadline: readDeadline, needs: withCorrections},
-		{pattern: "PUT /v1/periods/{period}", answer: a.setPeriod, limits: ofRecord, deadline: closingDeadline, needs: withCorrections},
+		{pattern: "GET /v1/periods", answer: a.periods, limits: ofPage, deadline: readDeadline},
+		{pattern: "PUT /v1/periods/{period}", answer: a.setPeriod, limits: ofRecord, deadline: closingDeadline},
 		{
 			pattern: "GET /v1/changes", answer: a.changes, limits: ofPage,
-			steps: noSteps, priority: asBoard, deadline: maxChangesWait + 2*readDeadline, travel: waiting, needs: withFeed,
+			steps: noSteps, priority: asBoard, deadline: maxChangesWait + 2*readDeadline, travel: waiting,
 		},
-		{
-			pattern: "GET /v1/export/{what}", answer: a.export, limits: ofPage,
-			steps: noSteps, priority: asExport, deadline: exportDeadline, needs: withPunches,
-		},
-		{
-			pattern: "GET /v1/payroll/export", answer: a.exportPayroll, limits: ofPage,
-			steps: noSteps, priority: asExport, deadline: exportDeadline, needs: withStore | withExports,
-		},
+		{pattern: "GET /v1/export/{what}", answer: a.export, limits: ofPage, steps: noSteps, priority: asExport, deadline: exportDeadline},
+		{pattern: "GET /v1/payroll/export", answer: a.exportPayroll, limits: ofPage, steps: noSteps, priority: asExport, deadline: exportDeadline},
 		{pattern: "GET /v1/payroll/amounts", answer: a.listPayAmounts, limits: ofRecord},
 		{pattern: "GET /v1/payroll/layouts", answer: a.listLayouts, limits: ofRecord},
 		{pattern: "PUT /v1/payroll/layouts/{layout}", answer: a.changeLayout, limits: ofDocument},
@@ -198,10 +156,7 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/costs", answer: a.costReport, limits: ofPage},
 
 		// Seals and inspectors.
-		{
-			pattern: "GET /v1/periods/{period}/statements", answer: a.periodFile, limits: ofPage,
-			priority: asExport, deadline: exportDeadline, needs: withStore | withExports,
-		},
+		{pattern: "GET /v1/periods/{period}/statements", answer: a.periodFile, limits: ofPage, priority: asExport, deadline: exportDeadline},
 		{pattern: "GET /v1/periods/{period}/seal", answer: a.sealStatus, limits: ofPage},
 		{pattern: "GET /v1/me/statements", answer: a.ownStatements, limits: ofPage},
 		// A large file is streamed. An export's deadline would be too long, because it is also the wait for a peer that hangs.
@@ -220,22 +175,22 @@ func (a *API) routeTable() []route {
 		// Files.
 		{
 			pattern: "POST /v1/shifts/import", answer: a.movingIn((*movein.Import).Shifts), limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, needs: withApp | withRoster,
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{
 			pattern: "POST /v1/leave-balances/import", answer: a.movingIn((*movein.Import).Balances), limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, needs: withApp | withRoster,
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{
 			pattern: "POST /v1/wages/import", answer: a.movingIn((*movein.Import).Wages), limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, needs: withApp | withRoster,
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{pattern: "GET /v1/import-answers", answer: a.listImportAnswers, limits: ofRecord},
 		{pattern: "PUT /v1/import-answers", answer: a.changeImportAnswers, limits: ofDocument},
 		{pattern: "POST /v1/import-answers", answer: a.changeImportAnswers, limits: ofDocument},
 		{
 			pattern: "POST /v1/punch-files", answer: a.readPunchFile, limits: ofFile,
-			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent, needs: withDays | withApp,
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent,
 		},
 		{pattern: "GET /v1/imports", answer: a.listImports, limits: ofPage, priority: asExport},
 		{pattern: "POST /v1/imports", answer: a.rememberImport, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
@@ -244,12 +199,12 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/employees/{employee}/punch-details", answer: a.punchDetails, limits: ofPage},
 
 		// Access.
-		{pattern: "POST /v1/session", answer: a.beginSession, limits: ofStranger, travel: idempotent, needs: withSessions},
-		{pattern: "DELETE /v1/session", answer: a.endSession, limits: ofRecord, travel: idempotent, needs: withSessions},
-		{pattern: "POST /v1/codes", answer: a.makeCode, limits: ofRecord, needs: withSessions},
-		{pattern: "DELETE /v1/sessions/{role}/{subject}", answer: a.endSessions, limits: ofRecord, needs: withSessions},
-		{pattern: "GET /v1/session", answer: a.describeCaller, limits: ofRecord, steps: noSteps, travel: stays, needs: withPunches},
-		{pattern: "POST /v1/invitations", answer: a.invite, limits: ofDocument, needs: withApp | withSessions},
+		{pattern: "POST /v1/session", answer: a.beginSession, limits: ofStranger, travel: idempotent},
+		{pattern: "DELETE /v1/session", answer: a.endSession, limits: ofRecord, travel: idempotent},
+		{pattern: "POST /v1/codes", answer: a.makeCode, limits: ofRecord},
+		{pattern: "DELETE /v1/sessions/{role}/{subject}", answer: a.endSessions, limits: ofRecord},
+		{pattern: "GET /v1/session", answer: a.describeCaller, limits: ofRecord, steps: noSteps, travel: stays},
+		{pattern: "POST /v1/invitations", answer: a.invite, limits: ofDocument},
 		{pattern: "GET /v1/employees/{employee}/roles", answer: a.readRoles, limits: ofRecord},
 		{pattern: "PUT /v1/employees/{employee}/roles", answer: a.setRoles, limits: ofRecord},
 		{pattern: "GET /v1/employees/{employee}/devices", answer: a.listDevices, limits: ofRecord},
@@ -264,60 +219,39 @@ func (a *API) routeTable() []route {
 		// not count towards the limit on concurrent reads, because a slow provider would exhaust it.
 		{
 			pattern: "GET /v1/providers/{provider}", answer: a.atProvider(describeProvider), limits: ofStranger,
-			steps: noSteps, priority: asStored, travel: stays, needs: withPunches,
+			steps: noSteps, priority: asStored, travel: stays,
 		},
 		{
 			pattern: "POST /v1/providers/{provider}/token", answer: a.atProvider(a.exchangeGrant), limits: ofStranger,
-			steps: noSteps, priority: asStored, travel: stays, needs: withPunches,
+			steps: noSteps, priority: asStored, travel: stays,
 		},
-		{pattern: "GET /v1/sign-in", answer: signingIn(a.signInWays), limits: ofStranger, travel: stays, needs: withStore | withSignIn},
-		{
-			pattern: "POST /v1/sign-in/preview", answer: signingIn(a.previewCode), limits: ofStranger,
-			travel: idempotent, needs: withStore | withSignIn,
-		},
-		{pattern: "POST /v1/sign-in/mail", answer: signingIn(a.askByMail), limits: ofStranger, travel: idempotent, needs: withStore | withSignIn},
-		{pattern: "POST /v1/sign-in/mail/code", answer: proving(a.signInByMail), limits: ofStranger, needs: withStore | withSignIn},
-		{
-			pattern: "POST /v1/sign-in/recovery", answer: proving(a.signInByRecoveryCode), limits: ofStranger,
-			travel: idempotent, needs: withStore | withSignIn,
-		},
-		{
-			pattern: "POST /v1/sign-in/passkey/options", answer: signingIn(a.beginPasskey), limits: ofStranger,
-			travel: idempotent, needs: withStore | withSignIn,
-		},
-		{pattern: "POST /v1/sign-in/passkey", answer: proving(a.signInByPasskey), limits: ofStranger, needs: withStore | withSignIn},
-		{pattern: "GET /v1/me/sign-in", answer: signingIn(a.ownAccount), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "DELETE /v1/me/devices/{id}", answer: signingIn(a.removeOwn), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "DELETE /v1/me/passkeys/{id}", answer: signingIn(a.removeOwn), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "POST /v1/me/device-codes", answer: signingIn(a.addDeviceCode), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "POST /v1/me/passkeys/options", answer: signingIn(a.beginRegistration), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "POST /v1/me/passkeys", answer: signingIn(a.registerPasskey), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "POST /v1/me/recovery-codes", answer: signingIn(a.newRecoveryCodes), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "PUT /v1/me/confirmed-email", answer: signingIn(a.confirmAddress), limits: ofRecord, needs: withStore | withSignIn},
-		{pattern: "PUT /v1/company/sign-in", answer: signingIn(a.requireProvider), limits: ofRecord, needs: withStore | withSignIn},
+		{pattern: "GET /v1/sign-in", answer: signingIn(a.signInWays), limits: ofStranger, travel: stays},
+		{pattern: "POST /v1/sign-in/preview", answer: signingIn(a.previewCode), limits: ofStranger, travel: idempotent},
+		{pattern: "POST /v1/sign-in/mail", answer: signingIn(a.askByMail), limits: ofStranger, travel: idempotent},
+		{pattern: "POST /v1/sign-in/mail/code", answer: proving(a.signInByMail), limits: ofStranger},
+		{pattern: "POST /v1/sign-in/recovery", answer: proving(a.signInByRecoveryCode), limits: ofStranger, travel: idempotent},
+		{pattern: "POST /v1/sign-in/passkey/options", answer: signingIn(a.beginPasskey), limits: ofStranger, travel: idempotent},
+		{pattern: "POST /v1/sign-in/passkey", answer: proving(a.signInByPasskey), limits: ofStranger},
+		{pattern: "GET /v1/me/sign-in", answer: signingIn(a.ownAccount), limits: ofRecord},
+		{pattern: "DELETE /v1/me/devices/{id}", answer: signingIn(a.removeOwn), limits: ofRecord},
+		{pattern: "DELETE /v1/me/passkeys/{id}", answer: signingIn(a.removeOwn), limits: ofRecord},
+		{pattern: "POST /v1/me/device-codes", answer: signingIn(a.addDeviceCode), limits: ofRecord},
+		{pattern: "POST /v1/me/passkeys/options", answer: signingIn(a.beginRegistration), limits: ofRecord},
+		{pattern: "POST /v1/me/passkeys", answer: signingIn(a.registerPasskey), limits: ofRecord},
+		{pattern: "POST /v1/me/recovery-codes", answer: signingIn(a.newRecoveryCodes), limits: ofRecord},
+		{pattern: "PUT /v1/me/confirmed-email", answer: signingIn(a.confirmAddress), limits: ofRecord},
+		{pattern: "PUT /v1/company/sign-in", answer: signingIn(a.requireProvider), limits: ofRecord},
 
 		// E-mail.
-		{pattern: "POST /v1/mail/invitations", answer: a.inviteByMail, limits: ofDocument, needs: withApp | withSessions},
-		{pattern: "GET /v1/mail/subscription", answer: a.subscription, limits: ofLink, steps: limitOnly, needs: withApp},
-		{pattern: "POST /v1/mail/subscription", answer: a.subscription, limits: ofLink, steps: limitOnly, needs: withApp},
+		{pattern: "POST /v1/mail/invitations", answer: a.inviteByMail, limits: ofDocument},
+		{pattern: "GET /v1/mail/subscription", answer: a.subscription, limits: ofLink, steps: limitOnly},
+		{pattern: "POST /v1/mail/subscription", answer: a.subscription, limits: ofLink, steps: limitOnly},
 		{pattern: "GET /v1/mail", answer: a.describeMail, limits: ofRecord},
 
 		// The node itself.
-		{
-			pattern: "GET /v1/regions", answer: a.regions, limits: ofRecord,
-			steps: noSteps, priority: neverShed, deadline: readDeadline, needs: withPunches,
-		},
-		{
-			pattern: "GET /readyz", answer: a.ready, limits: ofStranger,
-			steps: noSteps, priority: neverShed, deadline: readDeadline, needs: withPunches, noSpan: true,
-		},
-		{
-			pattern: "GET /writez", answer: a.writable, limits: ofStranger,
-			steps: noSteps, priority: neverShed, deadline: readDeadline, needs: withPunches, noSpan: true,
-		},
-		{
-			pattern: "GET /openapi.yaml", answer: serveOpenAPI, limits: ofStranger,
-			steps: noSteps, priority: neverShed, deadline: readDeadline, needs: withPunches,
-		},
+		{pattern: "GET /v1/regions", answer: a.regions, limits: ofRecord, steps: noSteps, priority: neverShed, deadline: readDeadline},
+		{pattern: "GET /readyz", answer: a.ready, limits: ofStranger, steps: noSteps, priority: neverShed, deadline: readDeadline, noSpan: true},
+		{pattern: "GET /writez", answer: a.writable, limits: ofStranger, steps: noSteps, priority: neverShed, deadline: readDeadline, noSpan: true},
+		{pattern: "GET /openapi.yaml", answer: serveOpenAPI, limits: ofStranger, steps: noSteps, priority: neverShed, deadline: readDeadline},
 	}
 }

@@ -70,7 +70,7 @@ func (a *API) forward(ctx context.Context, rt *route, c *call) (reply, error) {
 // mayForward reports whether a request may be forwarded. A request that came from a peer is not forwarded again, and one
 // with an oversized body stays so that it is refused without a hop.
 func (a *API) mayForward(rt *route, r *http.Request) bool {
-	return rt.forwards && !forward.Received(r.Context()) && r.ContentLength <= a.cfg.MaxBody
+	return rt.travel != stays && a.deps.Forwarder != nil && !forward.Received(r.Context()) && r.ContentLength <= a.cfg.MaxBody
 }
 
 // noSlot returns the error for a call that has hit a limit of this node before it changed anything. If the call was

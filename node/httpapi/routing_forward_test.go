@@ -53,7 +53,13 @@ func (p *pair) serve(handler http.HandlerFunc) {
 	}))
 }
 
+// newPair returns two nodes without a database.
 func newPair(t *testing.T) *pair {
+	t.Helper()
+	return newPairOf(t, newHarness)
+}
+
+func newPairOf(t *testing.T, newNode func(testing.TB, ...func(*Config, *Deps)) *harness) *pair {
 	t.Helper()
 	t.Parallel()
 	p := new(pair)
@@ -62,7 +68,7 @@ func newPair(t *testing.T) *pair {
 	p.listener.Config.Protocols.SetUnencryptedHTTP2(true)
 	p.listener.Start()
 	t.Cleanup(p.listener.Close)
-	p.entry = newHarness(t, func(cfg *Config, deps *Deps) {
+	p.entry = newNode(t, func(cfg *Config, deps *Deps) {
 		cfg.Origins = []string{"https://clock.example"}
 		var err error
 		if deps.Forwarder, err = forward.New(forward.Deps{
@@ -71,7 +77,7 @@ func newPair(t *testing.T) *pair {
 			t.Fatal(err)
 		}
 	})
-	p.near = newHarness(t, func(cfg *Config, deps *Deps) {
+	p.near = newNode(t, func(cfg *Config, deps *Deps) {
 		cfg.Node, cfg.Origins, deps.Auth, deps.Forwarder = "near", p.entry.cfg.Origins, p.entry.deps.Auth, p.entry.deps.Forwarder
 	})
 	p.serve(p.near.ServeHTTP)
@@ -102,7 +108,7 @@ func (p *pair) ask(t *testing.T, line, body string) response {
 }
 
 func TestEveryRouteMakesOneHopAtMost(t *testing.T) {
-	p := newPair(t)
+	p := newPairOf(t, newShop(t).serve)
 	for _, rt := range p.entry.routes() {
 		pattern := rt.method + " " + rt.path
 		want := int64(1)
@@ -207,7 +213,7 @@ func TestTheEntryNodeRepeatsOnlyWhatIsSafe(t *testing.T) {
 		}, makeCode, code, http.StatusCreated},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newPair(t)
+			p := newPairOf(t, newShop(t).serve)
 			c.fault(p)
 			if got := p.ask(t, c.line, c.body); got.status != c.want || got.header.Get(servedBy) != "" || p.hops.Load() > 1 {
 				t.Errorf("%s: %d %s after %d hops, want %d from the entry node", c.line, got.status, got.body, p.hops.Load(), c.want)

@@ -55,7 +55,7 @@ func (a *API) sealStatus(c *call) (reply, error) {
 	var s sealing.Status
 	err := c.parameters().err
 	if err == nil {
-		err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 			if s, err = a.store.SealStatus(c.ctx, home, c.caller.Company, c.r.PathValue("period")); !s.Failing {
 				a.resumeSealing(c, home, s.Period)
 			}
@@ -80,7 +80,7 @@ func (a *API) ownStatements(c *call) (reply, error) {
 	var list []sealing.Own
 	err := c.parameters().err
 	if err == nil {
-		err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 			list, err = a.store.OwnPeriods(c.ctx, home, c.caller.Company, c.caller.Employee)
 			return err
 		})
@@ -163,7 +163,7 @@ func (a *API) periodFile(c *call) (reply, error) {
 	}
 	return a.streamFile(c, q, func(*seal.Item) {}, func(period *seal.Period) error {
 		export := feed.ExportQuery{Company: q.Company, What: "sealed statements", From: period.From, To: period.To}
-		return a.store.AtHome(c.ctx, q.Company, func(home string) error { return a.store.exports.AuditExport(c.ctx, home, export) })
+		return a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error { return a.store.AuditExport(c.ctx, home, export) })
 	})
 }
 
@@ -211,7 +211,7 @@ func (a *API) sendFile(c *call, q sealing.Query, page sealing.Page, edit func(*s
 }
 
 func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		list, err = a.store.SealPeriods(c.ctx, home, c.caller.Company)
 		a.resumeSealing(c, home, list...)
 		return err
@@ -222,7 +222,7 @@ func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
 func (a *API) sealedItems(c *call, q sealing.Query) (page sealing.Page, err error) {
 	ctx, cancel := tempo.WithTimeout(c.ctx, appDeadline)
 	defer cancel()
-	err = a.store.AtHome(ctx, q.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
 		page, err = a.store.SealedItems(ctx, home, q)
 		return err
 	})

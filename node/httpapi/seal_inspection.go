@@ -27,7 +27,7 @@ const (
 )
 
 func (a *API) readInspections(c *call, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
-	err = a.store.AtHome(c.ctx, company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, company, func(home string) (err error) {
 		links, uses, err = a.store.Inspections(c.ctx, home, company, log)
 		return err
 	})
@@ -136,7 +136,7 @@ func (a *API) inspect(c *call, link *inspection.Link) (reply, error) {
 		body.SiteNames[w.Sites[i].ID] = w.Sites[i].Name
 	}
 	var periods []seal.Period
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		profile, _, err := a.store.Profile(c.ctx, home, c.caller.Company, board.Look{})
 		body.Company = cmp.Or(profile.Name, c.caller.Company)
 		if err == nil {
@@ -183,7 +183,7 @@ func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
 		wireComplete
 	}{wireComplete: co.complete(use.To)}
 	deadline := time.Now().Add(tempo.Limit(c.ctx, appDeadline/3))
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) error {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		for seen := 0; seen == 0 || (len(body.People) == 0 && seen < maxInspected && time.Now().Before(deadline)); seen += inspectedStep {
 			ids, err := a.store.SealedPeople(c.ctx, home, c.caller.Company, after, inspectedStep)
 			body.Next = ""

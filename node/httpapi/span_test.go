@@ -12,6 +12,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // spanText returns what a span tells a collector.
@@ -24,8 +25,10 @@ func spanText(s sdktrace.ReadOnlySpan) string {
 }
 
 func TestNoRouteTracesAPersonOrASecret(t *testing.T) {
+	longtest.Keep(t, "it searches the span of every route")
 	const private = "anna.berg"
-	h := newHarness(t)
+	h := newShop(t).serve(t)
+	h.eventsFor = 0
 	token := h.as(t, auth.Manager, private)
 	for _, rt := range append(h.routes(), route{method: "GET", path: "/board/people/{employee}"}) {
 		for _, method := range []string{rt.method, "PATCH"} {
@@ -70,8 +73,7 @@ func TestACallersTraceIDDecidesNothing(t *testing.T) {
 }
 
 func TestAnImportsSpanHasCountsAndNoContent(t *testing.T) {
-	r := &rosterOf{sheets: newSheets(t)}
-	h := newHarness(t, withSheets(r.sheets), withPeople(r))
+	h := newShop(t).serve(t)
 	for _, c := range []struct{ media, body, want string }{
 		{"text/csv", "employee,name\nanna,Anna\nanna berg,\n", "import.refused=1"},
 		{"application/json", `{"employee":"anna","name":"Anna"}`, "import.read=1"},

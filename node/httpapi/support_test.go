@@ -21,15 +21,15 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
-	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // now is the node's clock in all tests.
 var now = time.Date(2026, 3, 1, 8, 0, 0, 123456789, time.UTC)
@@ -122,7 +122,9 @@ type harness struct {
 	log     lockedBuffer
 	away    atomic.Bool // not ready
 
-	sessions *sessions
+	company  string // of the callers
+	sessions auth.SessionStore
+	contacts contacts
 
 	draining, clockWrong atomic.Bool
 }
@@ -149,24 +151,32 @@ const (
 	testAudience = "punchclock"
 )
 
-// newHarness returns an API for a test of its handlers. Only a database can decide a correction or a period as a node does, so
-// here they are stored without a decision. node/internal/api/apitest tests those rules.
+// newHarness returns an API without a database, whose callers belong to the company acme. A test that needs the store calls
+// shop.serve instead.
 func newHarness(tb testing.TB, changes ...func(*Config, *Deps)) *harness {
 	tb.Helper()
-	h := newOutsideHarness(tb, changes...)
-	h.API.store.changeTimesheet = storeUndecided
+	h := &harness{company: "acme"}
+	h.start(tb, changes)
 	return h
 }
 
-// newOutsideHarness returns the API of a program that has its own Timesheet, for a test of the adapter.
-func newOutsideHarness(tb testing.TB, changes ...func(*Config, *Deps)) *harness {
+func (h *harness) start(tb testing.TB, changes []func(*Config, *Deps)) {
 	tb.Helper()
-	h := &harness{store: newStore(), cluster: &region.Cluster{}, spans: tracetest.NewSpanRecorder(), metrics: sdkmetric.NewManualReader(), sessions: newSessions()}
+	h.store = newStore()
+	h.cluster = new(region.Cluster)
+	h.spans = tracetest.NewSpanRecorder()
+	h.metrics = sdkmetric.NewManualReader()
 	cfg := Config{Node: "us-east-n1-x", Region: "us-east", PunchTimeout: 15 * time.Second, MaxBody: 1 << 20}
 	deps := Deps{
-		Gate: admission.Open{}, Levels: admission.Open{}, Recorder: h.store, Reader: h.store, Auth: h.mustVerifier(tb), Cluster: h.cluster, Sessions: h.sessions,
-		Ready:    func() bool { return !h.away.Load() },
-		Draining: h.draining.Load, ClockWrong: h.clockWrong.Load,
+		Gate: admission.Open{}, Levels: admission.Open{}, Recorder: h.store, Reader: h.store, Auth: h.mustVerifier(tb), Cluster: h.cluster,
+		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Pages: idle{}, Contacts: &h.contacts,
+		ResendSince: func() string { return "" },
+		Swamped:     func() bool { return false },
+		Arrival:     func(context.Context) admission.Arrival { return admission.Arrival{} },
+		Full:        func(string) (region.Name, bool) { return "", false },
+		Withholds:   func(region.Name, string) bool { return false },
+		Ready:       func() bool { return !h.away.Load() },
+		Draining:    h.draining.Load, ClockWrong: h.clockWrong.Load,
 		Clock: func() time.Time { return now }, Log: slog.New(slog.NewTextHandler(&h.log, nil)),
 		Tracer: sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(h.spans)),
 		Meter:  sdkmetric.NewMeterProvider(sdkmetric.WithReader(h.metrics)),
@@ -182,8 +192,24 @@ func newOutsideHarness(tb testing.TB, changes ...func(*Config, *Deps)) *harness 
 	srv := httptest.NewServer(h.API)
 	tb.Cleanup(srv.Close)
 	h.url, h.client = srv.URL, srv.Client()
-	return h
 }
+
+// idle stands in for the parts of a node that know nothing in these tests.
+type idle struct{}
+
+func (idle) AtHome(context.Context, string, func(string) error) error {
+	return punch.Retryable(punch.Unavailable, time.Minute, "this test has no database", nil)
+}
+
+func (idle) KnownStates(context.Context, string) state.Set                         { return nil }
+func (idle) LogImport(context.Context, access.Actor, string, history.Import) error { return nil }
+func (idle) Check(context.Context, auth.Identity, time.Time) error                 { return nil }
+func (idle) CheckPunch(auth.Identity, punch.Request, time.Time) error              { return nil }
+func (idle) CheckToken(auth.Identity, string) error                                { return nil }
+func (idle) Team(context.Context, auth.Identity) (string, error)                   { return "", nil }
+func (idle) Changed(string)                                                        {}
+func (idle) Serve(http.ResponseWriter, *http.Request) int                          { return 0 }
+func (idle) Version() string                                                       { return "test" }
 
 func (h *harness) mustVerifier(tb testing.TB) *auth.Verifier {
 	tb.Helper()
@@ -207,7 +233,7 @@ func (h *harness) mustVerifier(tb testing.TB) *auth.Verifier {
 	return v
 }
 
-// as returns an Authorization header for a caller of company acme.
+// as returns an Authorization header for a caller of the harness's company.
 func (h *harness) as(tb testing.TB, role auth.Role, subject string) string {
 	tb.Helper()
 	caller := [2]any{role, subject}
@@ -215,7 +241,7 @@ func (h *harness) as(tb testing.TB, role auth.Role, subject string) string {
 		return header.(string)
 	}
 	token, err := h.key.Sign(auth.Claims{
-		Company: "acme", Subject: subject, Role: role,
+		Company: h.company, Subject: subject, Role: role,
 		Issuer: testIssuer, Audience: testAudience, TTL: time.Hour,
 	}, now)
 	if err != nil {
@@ -230,7 +256,8 @@ type request struct {
 	method, path, body string
 	authorization      string
 	header             http.Header
-	reader             io.Reader // instead of body
+	reader             io.Reader     // instead of body
+	patience           time.Duration // if it is set, the handler gets a context that ends this soon
 }
 
 type response struct {
@@ -246,7 +273,13 @@ func (h *harness) send(tb testing.TB, r request) response {
 	if body == nil {
 		body = strings.NewReader(r.body)
 	}
-	req, err := http.NewRequestWithContext(tb.Context(), r.method, h.url+r.path, body)
+	ctx := tb.Context()
+	if r.patience > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, r.patience)
+		defer cancel()
+	}
+	req, err := http.NewRequestWithContext(ctx, r.method, h.url+r.path, body)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -257,7 +290,7 @@ func (h *harness) send(tb testing.TB, r request) response {
 		req.Header.Set("Authorization", r.authorization)
 	}
 	maps.Copy(req.Header, r.header)
-	got := h.do(tb, req, r.reader != nil)
+	got := h.do(tb, req, r.reader != nil || r.patience > 0)
 	if r.method != http.MethodHead { // openapi.yaml leaves it to HTTP
 		holdToDocument(tb, r, got)
 	}

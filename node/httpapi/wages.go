@@ -32,7 +32,7 @@ func (a *API) listWages(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var body wireWages
-	err := a.store.AtHome(c.ctx, q.Company, func(home string) error {
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		list, _, err := a.store.Staff(c.ctx, home, q, board.Look{Fresh: true})
 		if err != nil {
 			return err

@@ -98,7 +98,7 @@ func (r *costReader) price(c *call, list []board.Person) error {
 		return nil
 	}
 	company := r.query.Company
-	return c.api.store.AtHome(c.ctx, company, func(home string) error {
+	return c.api.deps.Homes.AtHome(c.ctx, company, func(home string) error {
 		plans, rates, err := c.api.store.PlansAndRates(c.ctx, home, company, list, max(r.From-wages.Lead, attendance.MinDate), r.To)
 		if err != nil {
 			return err
@@ -117,7 +117,7 @@ func (r *costReader) price(c *call, list []board.Person) error {
 }
 
 func (a *API) wageSetup(c *call) (setup wages.Setup, err error) {
-	err = a.store.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		setup, err = a.store.WageSetup(c.ctx, home, c.caller.Company)
 		return err
 	})

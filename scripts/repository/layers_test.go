@@ -69,8 +69,8 @@ var layers = []layer{
 	},
 	{
 		name: "the API", packages: []string{"node/httpapi"},
-		mayImport: []string{contract, rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
-		reason:    "Handlers reach the store and the path of a punch through interfaces, which package node fills.",
+		mayImport: []string{"the store", contract, rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
+		reason:    "Handlers reach the path of a punch through interfaces, which package node fills.",
 	},
 	{
 		name: "the pages", packages: []string{"node/web/..."},
@@ -102,7 +102,7 @@ var layers = []layer{
 		name: "the check of tokens", packages: []string{"node/auth"},
 		mayImport: []string{
 			"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
-			"node/internal/store/lookback", "node/internal/store/optional", "node/internal/store/readbatch",
+			"node/internal/store/lookback", "node/internal/store/readbatch",
 		},
 		reason: "It lies on the path of a punch, which no rule of attendance may delay.",
 	},
@@ -199,7 +199,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
-		"node/httpapi":              {"node/crdb", "node/dispatch", "node/internal/store/dbconn", "node/web"},
+		"node/httpapi":              {"node/dispatch", "node/web"},
 		"node/crdb":                 {"node/httpapi", "node/admission", "region/gossip"},
 		"node/internal/change":      {"node/crdb", "node/internal/store", "node/httpapi"},
 		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},

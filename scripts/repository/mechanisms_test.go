@@ -83,18 +83,15 @@ func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 
 // notInHandlers are the expressions that only the adapter or package access may have, with the advice for their author.
 var notInHandlers = map[*regexp.Regexp]string{
-	regexp.MustCompile(`\b(deps\.\w+|store(\.\w+)?) [!=]= nil$`):                                        "give the route its needs, or the adapter a fallback",
-	regexp.MustCompile(`^(optional\.\w+|store\.(Of|OfUnwrapped|Around))$|\.(deps|store)[.\w]*\.\(`):     "ask for a newer method in the adapter",
-	regexp.MustCompile(`\bdeps\.(Homes|Attendance|Timesheet|Roster|Sessions|Feed|Exports|App|Settle)$`): "use API.store",
-	regexp.MustCompile(`^(punch\.Errorf\(|Code: )punch\.Forbidden`):                                     "let package access refuse",
-	regexp.MustCompile(`^auth\.(Employee|Kiosk|Manager|Payroll|Operator|Owner)$`):                       "ask package access, and not for a role",
-	regexp.MustCompile(`(caller|by|by\(\))\.(Reach|Reaches|Has|May\w*|Governs|ManagesSome)$`):           "ask package access, and not for a reach",
+	regexp.MustCompile(`^(punch\.Errorf\(|Code: )punch\.Forbidden`):                           "let package access refuse",
+	regexp.MustCompile(`^auth\.(Employee|Kiosk|Manager|Payroll|Operator|Owner)$`):             "ask package access, and not for a role",
+	regexp.MustCompile(`(caller|by|by\(\))\.(Reach|Reaches|Has|May\w*|Governs|ManagesSome)$`): "ask package access, and not for a reach",
 }
 
 func TestHandlersOnlyTranslate(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if f.pkg != "node/httpapi" || strings.HasPrefix(f.path, "node/httpapi/adapter") {
+		if f.pkg != "node/httpapi" {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {

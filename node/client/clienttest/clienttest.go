@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -15,12 +14,10 @@ import (
 	"testing"
 	"time"
 
-	metricnoop "go.opentelemetry.io/otel/metric/noop"
-	tracenoop "go.opentelemetry.io/otel/trace/noop"
-
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -126,13 +123,15 @@ func (s *Service) Handler(node string, clock func() time.Time) (http.Handler, er
 		{Node: "eu-west-n1", Region: "eu-west", State: region.Ready, PublicURL: "http://eu-west.example"},
 		{Node: "ap-south-n1", Region: "ap-south", State: region.Draining, PublicURL: "http://ap-south.example"},
 	}))
-	api, err := httpapi.New(
-		httpapi.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20},
-		httpapi.Deps{
-			Gate: s.Gate, Levels: s.Levels, Recorder: recorder{s, clock}, Reader: s, Auth: manager{}, Cluster: cluster, Clock: clock, Log: slog.New(slog.DiscardHandler),
-			Draining: func() bool { return false }, ClockWrong: func() bool { return false },
-			Tracer: tracenoop.NewTracerProvider(), Meter: metricnoop.NewMeterProvider(),
-		})
+	deps := standin.Deps()
+	deps.Gate = s.Gate
+	deps.Levels = s.Levels
+	deps.Recorder = recorder{s, clock}
+	deps.Reader = s
+	deps.Auth = manager{}
+	deps.Cluster = cluster
+	deps.Clock = clock
+	api, err := httpapi.New(httpapi.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20}, deps)
 	return s.in(api), err
 }
 

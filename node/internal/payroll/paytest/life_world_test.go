@@ -15,15 +15,14 @@ import (
 	esbuild "github.com/evanw/esbuild/pkg/api"
 	"github.com/jackc/pgx/v5/pgxpool"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
-	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/testkit"
+	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -108,16 +107,17 @@ func (l *life) serve() {
 	sealer, err := sealing.New(l.keyFile, sealing.Deps{Store: db, Log: noLog, Meter: noMeter})
 	must(l.t, err)
 	reads := dispatch.Reads{Directory: l.directory, Store: db}
-	never := func() bool { return false }
-	api, err := httpapi.New(httpapi.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, httpapi.Deps{
-		Reader: reads, Homes: reads, Attendance: db, Timesheet: db, Roster: db, Sessions: db, Exports: db, App: db, Sealer: sealer,
-		Settle: func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
-			return timesheet.Settled{Done: days.Run(l.t.Context(), crdb.Present{DB: db}) == nil}
-		},
-		Auth: l.tokens, Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster),
-		Ready: func() bool { return true }, Draining: never, ClockWrong: never,
-		Clock: time.Now, Log: slog.New(slog.NewTextHandler(l.t.Output(), nil)), Meter: noMeter, Tracer: tracenoop.NewTracerProvider(),
-	})
+	deps := standin.Deps()
+	deps.Store = db
+	deps.Reader = reads
+	deps.Homes = standin.Homes(reads)
+	deps.Sealer = sealer
+	deps.Auth = l.tokens
+	deps.Log = slog.New(slog.NewTextHandler(l.t.Output(), nil))
+	deps.Settle = func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
+		return timesheet.Settled{Done: days.Run(l.t.Context(), crdb.Present{DB: db}) == nil}
+	}
+	api, err := httpapi.New(httpapi.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
 	must(l.t, err)
 	l.t.Cleanup(api.Close)
 	server := httptest.NewServer(api)

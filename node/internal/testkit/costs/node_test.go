@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -56,18 +57,24 @@ func startNode(t *testing.T, databaseURL string) *node {
 
 	reads := dispatch.Reads{Directory: n.directory, Store: n.db}
 	recorder := n.startDispatch(t)
-	never := func() bool { return false }
+	deps := standin.Deps()
+	deps.Recorder = recorder
+	deps.Full = recorder.Full
+	deps.Reader = reads
+	deps.Homes = standin.Homes(reads)
+	deps.Auth = n.startTokens(t)
+	deps.Leavers = n.startLeavers(t, reads)
+	deps.Store = n.db
+	deps.Imports = n.db
+	deps.ResendSince = n.db.ResendSince
+	deps.Settle = n.folder.Settle
+	deps.Cluster = n.cluster
+	deps.Log = n.telemetry.Log
+	deps.Meter = n.telemetry.Meter
+	deps.Tracer = n.telemetry.Tracer
 	api, err := httpapi.New(httpapi.Config{
 		Node: self.Node, Region: home, PunchTimeout: n.settings.PunchTimeout, MaxBody: n.settings.Public.MaxBody,
-	}, httpapi.Deps{
-		Recorder: recorder, Full: recorder.Full, Reader: reads, Homes: reads, Auth: n.startTokens(t), Leavers: n.startLeavers(t, reads),
-		Attendance: n.db, Timesheet: n.db, Roster: n.db, Sessions: n.db, Exports: n.db, App: n.db, ResendSince: n.db.ResendSince,
-		Settle: func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled {
-			return n.folder.Settle(ctx, s, patience)
-		},
-		Gate: admission.Open{}, Levels: admission.Open{}, Cluster: n.cluster, Ready: func() bool { return true }, Draining: never, ClockWrong: never,
-		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
-	})
+	}, deps)
 	check(t, err)
 	t.Cleanup(api.Close)
 	n.Handler = api

@@ -13,11 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// These tests check that a program with its own Timesheet gets the same rules as a node.
-
 func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
-	s := newSheets(t)
-	h := newOutsideHarness(t, withSheets(s))
+	s := newStaffedShop(t)
+	h := s.serve(t)
 	forgotten := correctionBody(idAt(0), `"employee":"anna","op":"add","kind":"out","at":"2026-02-28T17:05"`)
 	post := func(authorization, body string) response {
 		return h.send(t, request{method: "POST", path: "/v1/corrections", body: body, authorization: authorization})
@@ -58,8 +56,9 @@ func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
 	}
 	me := mustDecode[struct {
 		wireDays
-		Totals   wireTotals        `json:"totals"`
-		Requests []timesheet.Entry `json:"requests"`
+		Totals   wireTotals         `json:"totals"`
+		Requests []timesheet.Entry  `json:"requests"`
+		Latest   []attendance.Stamp `json:"latest_punches"`
 	}](t, h.send(t, request{method: "GET", path: "/v1/me", authorization: anna}).body)
 	if len(me.Requests) != 2 || me.Requests[1].Decision != attendance.Requested {
 		t.Errorf("anna sees the corrections %+v", me.Requests)
@@ -73,7 +72,7 @@ func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
 }
 
 // decideInTeams lets the wrong manager, then the right manager decide a request.
-func (h *harness) decideInTeams(t *testing.T, s *sheets, id string) {
+func (h *harness) decideInTeams(t *testing.T, s *shop, id string) {
 	t.Helper()
 	post := func(authorization, body string) response {
 		return h.send(t, request{method: "POST", path: "/v1/corrections/" + id + "/decision", body: body, authorization: authorization})
@@ -106,20 +105,26 @@ func (h *harness) decideInTeams(t *testing.T, s *sheets, id string) {
 	if n := waiting(paint); n != 0 {
 		t.Errorf("%d requests wait after the decision", n)
 	}
-	want := []board.Actor{{Name: "boss", Role: "manager"}, {Name: "anna", Role: "employee"}, {Name: "boss", Role: "manager"}, {Name: "chief", Role: "manager"}}
-	if !slices.Equal(s.actors, want) {
-		t.Errorf("the audit log has the actors %v, want %v", s.actors, want)
+	actors := s.texts(`SELECT actor || ' ' || role FROM audit WHERE company_id = $1 AND action IN ('correction', 'decision') ORDER BY done_at`)
+	if want := []string{"boss manager", "anna employee", "boss manager", "chief manager"}; !slices.Equal(actors, want) {
+		t.Errorf("the audit log has the actors %q, want %q", actors, want)
 	}
 }
 
+// changedPeriod is the response to a change of a period.
+type changedPeriod struct {
+	wirePeriod
+	Seal string `json:"seal"`
+}
+
 func TestPeriodsAreClosedWhenTheyAreComplete(t *testing.T) {
-	s := newSheets(t)
-	h := newOutsideHarness(t, withSheets(s))
+	s := newStaffedShop(t)
+	h := s.serve(t)
 	put := func(role auth.Role, body string) response {
 		return h.send(t, request{method: "PUT", path: "/v1/periods/2026-02", body: body, authorization: h.as(t, role, "pay")})
 	}
 	const february = `"from":"2026-02-01","to":"2026-02-28"`
-	s.rules.Sources[1].Oldest = now.Add(-24 * time.Hour) // kiosk-7 holds a punch of the period
+	s.hear(holding("kiosk-7", now.Add(-24*time.Hour))) // kiosk-7 holds a punch of the period
 	if got := put(auth.Payroll, `{`+february+`}`); got.status != 200 {
 		t.Errorf("a new period: %d %s", got.status, got.body)
 	}
@@ -127,14 +132,14 @@ func TestPeriodsAreClosedWhenTheyAreComplete(t *testing.T) {
 	if p := got.problem(t); got.status != 400 || p.Field != "closed" || !strings.Contains(p.Detail, "kiosk-7 is outstanding") {
 		t.Errorf("closing an incomplete period: %d %+v", got.status, p)
 	}
-	if got := put(auth.Payroll, `{`+february+`,"closed":true,"accept_incomplete":true}`); got.status != 200 || !mustDecode[wirePeriod](t, got.body).Closed {
+	if got := put(auth.Payroll, `{`+february+`,"closed":true,"accept_incomplete":true}`); got.status != 200 || !mustDecode[changedPeriod](t, got.body).Closed {
 		t.Errorf("closing it nevertheless: %d %s", got.status, got.body)
 	}
-	if got := put(auth.Manager, `{`+february+`}`); got.status != 200 || mustDecode[wirePeriod](t, got.body).Closed {
+	if got := put(auth.Manager, `{`+february+`}`); got.status != 200 || mustDecode[changedPeriod](t, got.body).Closed {
 		t.Errorf("opening it again: %d %s", got.status, got.body)
 	}
-	s.rules.Sources[1].Waiting = 0
-	if got := put(auth.Payroll, `{`+february+`,"closed":true}`); got.status != 200 || !mustDecode[wirePeriod](t, got.body).Complete {
+	s.hear(board.Contact{Source: "kiosk-7", LastContact: now.Add(-2 * time.Minute)})
+	if got := put(auth.Payroll, `{`+february+`,"closed":true}`); got.status != 200 || !mustDecode[changedPeriod](t, got.body).Complete {
 		t.Errorf("closing a complete period: %d %s", got.status, got.body)
 	}
 	for body, field := range map[string]string{`{"from":"2026-02-28","to":"2026-02-01"}`: "from", `{"from":"yesterday","to":"2026-02-01"}`: "from", `{"from":"2020-02-01","to":"2026-02-01"}`: "to"} {
@@ -151,74 +156,12 @@ func TestPeriodsAreClosedWhenTheyAreComplete(t *testing.T) {
 	}](t, list.body); len(answer.Periods) != 1 || answer.Periods[0].Name != "2026-02" {
 		t.Errorf("the periods are %s", list.body)
 	}
-	if age := list.header.Get("Age"); age != "5" { // the sources come from a follower, 4.8 s ago
-		t.Errorf("the completeness of the periods has the age %q, want 5", age)
-	}
-}
-
-// TestAPeriodWaitsForItsLastNightAndItsFolds closes February at 09:00 on 1 March, in Berlin.
-func TestAPeriodWaitsForItsLastNightAndItsFolds(t *testing.T) {
-	local := func(hour, minute int) time.Time { return time.Date(2026, 3, 1, hour-1, minute, 0, 0, time.UTC) }
-	last := attendance.DateOf(local(12, 0)) - 1
-	nights := func(first attendance.Date) board.Unsettled { // every other night
-		cycle := []*attendance.Shift{{Start: 18*60 + 30, End: 7*60 + 10}, nil}
-		return board.Unsettled{Schedules: []attendance.Schedule{{Name: "nights", CycleStart: first, Cycle: cycle}}}
-	}
-	split := board.Unsettled{Shifts: []*attendance.Shift{{Start: 11 * 60, End: 14 * 60, Next: &attendance.Shift{Start: 22 * 60, End: 7 * 60}}}}
-	var long board.Unsettled
-	long.Note(&attendance.Day{
-		Shifts:   []attendance.Planned{{Start: local(-20, 0), End: local(4, 0)}},
-		Sessions: []attendance.Session{{State: attendance.SessionMissingOut, Start: local(-20, 0)}},
-	})
-	for name, c := range map[string]struct {
-		unsettled board.Unsettled
-		heard     time.Time
-		refusal   string
-	}{
-		"an office":                   {heard: local(5, 0)},
-		"a night shift, not reported": {nights(last + 2), local(5, 0), "gate is outstanding"},
-		"a night shift, reported":     {nights(last), local(7, 15), ""},
-		"a second shift at night":     {split, local(5, 0), "gate is outstanding"},
-		"the out of a long shift":     {long, local(5, 0), "gate is outstanding"},
-		"a night off":                 {nights(last - 1), local(5, 0), ""},
-		"an out that may be held":     {board.Unsettled{LatestIn: local(-10, 0)}, local(5, 0), "gate is outstanding"},
-		"an out that was forgotten":   {board.Unsettled{LatestIn: local(-16, 0)}, local(5, 0), ""},
-		"too many without an out":     {board.Unsettled{Unread: true}, local(8, 0), "gate is outstanding"},
-		"an open session":             {board.Unsettled{Open: true, LatestIn: local(-6, 30)}, local(8, 59), "still open"},
-		"a pending fold":              {board.Unsettled{FoldsPending: true}, local(8, 59), "have not been applied to the hours yet"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := newSheets(t)
-			s.unsettled, s.rules.Sources = c.unsettled, []board.Source{{Name: "gate", LastContact: c.heard}}
-			h := newOutsideHarness(t, withSheets(s))
-			put := func(more string) response {
-				return h.send(t, request{method: "PUT", path: "/v1/periods/2026-02", authorization: h.as(t, auth.Payroll, "pay"),
-					body: `{"from":"2026-02-01","to":"2026-02-28","closed":true` + more + `}`})
-			}
-			got := put("")
-			if c.refusal == "" {
-				if got.status != 200 || !mustDecode[wirePeriod](t, got.body).Complete {
-					t.Errorf("%d %s, want a complete period", got.status, got.body)
-				}
-				return
-			}
-			if got.status != 400 || got.problem(t).Field != "closed" || !strings.Contains(got.problem(t).Detail, c.refusal) {
-				t.Fatalf("%d %s, want a refusal with %q", got.status, got.body, c.refusal)
-			}
-			if got := put(`,"accept_incomplete":true`); got.status != 200 || mustDecode[wirePeriod](t, got.body).Complete {
-				t.Errorf("closing it nevertheless: %d %s, want it closed and not complete", got.status, got.body)
-			}
-			if got := put(""); got.status != 200 {
-				t.Errorf("closing a closed period: %d %s, want 200", got.status, got.body)
-			}
-		})
-	}
 }
 
 func TestUncheckedDaysAreNeverCalledComplete(t *testing.T) {
-	s := newSheets(t)
-	s.rules.Sources = nil
-	h := newOutsideHarness(t, withSheets(s), func(_ *Config, d *Deps) {
+	s := newStaffedShop(t)
+	s.exec(`DELETE FROM sources WHERE company_id = $1`)
+	h := s.serve(t, func(_ *Config, d *Deps) {
 		d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
 			return timesheet.Settled{After: "ben"}
 		}

@@ -1,0 +1,29 @@
+package crdb_test
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/testkit/standin"
+)
+
+func init() { crdb.NewAPI = newAPI }
+
+func newAPI(parts crdb.APIParts) (handler http.Handler, stop func(), err error) {
+	deps := standin.Deps()
+	deps.Store = parts.DB
+	deps.Imports = parts.DB
+	deps.Reader = parts.Reads
+	deps.Homes = standin.Homes(parts.Reads)
+	deps.Feed = parts.Feed
+	deps.SignIn = parts.SignIn
+	deps.Settle = parts.Settle
+	deps.Auth = parts.Auth
+	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, deps)
+	if err != nil {
+		return nil, nil, err
+	}
+	return api, api.Close, nil
+}
