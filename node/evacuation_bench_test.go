@@ -37,7 +37,7 @@ func BenchmarkEvacuations(b *testing.B) {
 			ways := map[string]func(ctx context.Context, e region.Switch) error{
 				"told": func(ctx context.Context, e region.Switch) (err error) {
 					if e.Level > 0 {
-						_, err = operators[0].Evacuate(ctx, string(e.Region), 0, false)
+						_, err = operators[0].Evacuate(ctx, string(e.Region), 100, adminapi.Request{})
 					} else {
 						_, err = operators[0].Restore(ctx, string(e.Region), false)
 					}

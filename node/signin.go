@@ -27,7 +27,7 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		}
 	}
-	deps := signin.Deps{Database: n.db, Mail: mail, Mixed: n.besideAnotherRelease, Log: n.log}
+	deps := signin.Deps{Database: n.db, Mail: mail, Log: n.log}
 	if n.signIn, err = signin.New(party, deps); err != nil {
 		return err
 	}
@@ -42,8 +42,8 @@ func (n *Node) startSignIn(ctx context.Context) error {
 	return nil
 }
 
-// besideAnotherRelease reports whether gossip knows a node of another release. A stale view can make a sign-in fail, which
-// the person then repeats. The refold is safe from it, because it counts days from the last time that this was true.
+// besideAnotherRelease reports whether gossip knows a node of another release. The refold is safe from a stale view,
+// because it counts days from the last time that this was true.
 func (n *Node) besideAnotherRelease() bool {
 	view := n.cluster.Snapshot()
 	releases := make(map[string]bool)

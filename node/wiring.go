@@ -455,7 +455,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		// at most 8 KiB.
 		MaxHeaderBytes: 80 << 10,
 	}
-	door := &listener.Door{ConnectFrom: n.gate.EnterConnectionFrom, HandshakeFrom: n.gate.EnterHandshakeFrom}
+	door := &listener.Door{Connect: n.gate.EnterConnection, Handshake: n.gate.EnterHandshake}
 	l, err := n.serve(ctx, "public", listener.Config{Addr: n.cfg.Public.Addr, MaxConnections: n.cfg.Public.MaxConnections}, door, server)
 	if err != nil {
 		return err

@@ -102,7 +102,7 @@ func TestSwitchesAreBounded(t *testing.T) {
 		{time.Hour, true, "", clock.Add(time.Hour).Truncate(time.Second).Add(time.Second)},
 	} {
 		got = region.Switch{}
-		_, err := client.Evacuate(t.Context(), "eu-west", test.d, test.gossipOnly)
+		_, err := client.Evacuate(t.Context(), "eu-west", 100, Request{For: test.d, GossipOnly: test.gossipOnly})
 		if test.refusal != "" {
 			if err == nil || !strings.Contains(err.Error(), test.refusal) || got.Level > 0 {
 				t.Errorf("for %s, by gossip only %t: %v, want a refusal with %q", test.d, test.gossipOnly, err, test.refusal)

@@ -27,16 +27,8 @@ func (c Client) Status(ctx context.Context) (s Status, err error) {
 	return s, c.do(ctx, http.MethodGet, "/status", nil, &s)
 }
 
-// Evacuate takes a region out of service, for the duration or, if that is 0, until Restore.
-func (c Client) Evacuate(ctx context.Context, name string, d time.Duration, gossipOnly bool) ([]region.Switch, error) {
-	return c.set(ctx, http.MethodPut, "/regions/"+name+"/evacuation", Request{For: d, GossipOnly: gossipOnly})
-}
-
-// EvacuateShare moves a percentage of a region's traffic elsewhere. With 100 it is Evacuate.
-func (c Client) EvacuateShare(ctx context.Context, name string, share int, r Request) ([]region.Switch, error) {
-	if share == 100 { // send no share, so that a node of release 0.3 accepts the request too
-		return c.Evacuate(ctx, name, r.For, r.GossipOnly)
-	}
+// Evacuate moves a percentage of a region's traffic elsewhere. With 100 it takes the region out of service.
+func (c Client) Evacuate(ctx context.Context, name string, share int, r Request) ([]region.Switch, error) {
 	return c.set(ctx, http.MethodPut, "/regions/"+name+"/evacuation", shareRequest{Request: r, Share: share})
 }
 

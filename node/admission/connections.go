@@ -13,16 +13,13 @@ const (
 	floodRefused = 0.9
 )
 
-// EnterConnection is EnterConnectionFrom for a connection whose source is not known.
-func (g *Gate) EnterConnection() bool { return g.EnterConnectionFrom("") }
-
-// EnterConnectionFrom reports whether the node can take a new connection. It never waits. If it returns false, the caller
+// EnterConnection reports whether the node can take a new connection. It never waits. If it returns false, the caller
 // should reset the connection, which costs a fraction of a handshake or of a 503.
 //
 // Connections are refused only while handshakes are being shed anyway, or while a node without TLS is swamped. Each then
 // enters on credit. Without that debt, a whole backlog of connections would be accepted before the first had reached
 // its lane.
-func (g *Gate) EnterConnectionFrom(source string) bool {
+func (g *Gate) EnterConnection(source string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.tick()
@@ -54,14 +51,11 @@ func (g *Gate) EnterConnectionFrom(source string) bool {
 	return true
 }
 
-// EnterHandshake is EnterHandshakeFrom for a connection whose source is not known.
-func (g *Gate) EnterHandshake() bool { return g.EnterHandshakeFrom("") }
-
-// EnterHandshakeFrom waits for the turn of a TLS handshake, and reports whether it may begin. The handshake is most of what
+// EnterHandshake waits for the turn of a TLS handshake, and reports whether it may begin. The handshake is most of what
 // a phone costs, so the excess is shed before it, and a phone is rarely refused after that work is done. A handshake does
 // not name its company, so its source takes that place in the fair queue: a faulty kiosk gets only the turns that others
 // leave.
-func (g *Gate) EnterHandshakeFrom(source string) bool {
+func (g *Gate) EnterHandshake(source string) bool {
 	_, ok := g.Enter(handshakes, source, handshakeCost)
 	return ok
 }

@@ -23,7 +23,7 @@ func (s *station) every(rate float64, press func(i int)) {
 }
 
 func (s *station) phone(p *presses) {
-	if !s.EnterConnection() || !s.EnterHandshake() {
+	if !s.EnterConnection("") || !s.EnterHandshake("") {
 		p.reset.Add(1)
 		s.work(0.1)
 		return
@@ -75,7 +75,7 @@ func TestAFullDatabaseResetsNoConnection(t *testing.T) {
 	withStation(t, func(t *testing.T, s *station) {
 		var p presses
 		s.every(100, func(int) {
-			if s.Refuse(Interactive, "acme", 1); !s.EnterConnection() || s.Swamped() {
+			if s.Refuse(Interactive, "acme", 1); !s.EnterConnection("") || s.Swamped() {
 				p.reset.Add(1)
 			}
 		})

@@ -194,7 +194,7 @@ func (f *folding) markRatesByPlan(days []Day) {
 }
 
 // appendKind adds to a digest what decides the kind of a date from outside that date. It adds nothing for the rules that
-// release 0.6 knows.
+// do not need it, so that the digests of their stored days stay valid.
 func (f *folding) appendKind(b []byte, p *plan) []byte {
 	if p.settings.RatesByCalendar || hasTier(p.pay.OvertimeTiers, PerStandardWeek) {
 		b = append(b, 's', byte(f.workingHalves(p, f.rules.firstDate(p.date))))

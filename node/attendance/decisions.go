@@ -9,8 +9,7 @@ import (
 
 // A note with one of these sources decides about its work date's time outside the shifts, between its From and Until, and
 // follows that work if it moves to another date. A later decision overrides an earlier one.
-// They are notes because programs written for earlier releases expect no
-// further Op.
+// They are notes because the OpenAPI document lists every Op.
 const (
 	ApprovedTime = "approved-time"
 	DeclinedTime = "declined-time"

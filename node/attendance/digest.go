@@ -84,8 +84,8 @@ func (f *folding) rulesDigest(p *plan, end int64) digest {
 	if p.schedule != nil {
 		b = append(b, p.schedule.digest[:]...)
 	}
-	// The shift is digested in the form to which fold version 2 cuts it. Nodes that run that version then compute the
-	// same digest, and do not overwrite a day that this version has corrected.
+	// The shift is digested in the form to which fold version 2 cuts it. The digests of stored days depend on
+	// that form.
 	cut := p.roster
 	if p.holiday != nil {
 		cut = without(cut, p.digestedMiddle, p.holiday.Part)

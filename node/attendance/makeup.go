@@ -7,8 +7,7 @@ import (
 )
 
 // These parts turn a Holiday on a Saturday or Sunday into a make-up working day, which is worked like the given weekday.
-// China uses such days to join its holidays into longer breaks. They are parts rather than a field of their own, because
-// release 0.4 refuses a part that it does not know, whereas it would overlook a new column and pay a holiday.
+// China uses such days to join its holidays into longer breaks.
 const (
 	AsMonday    Part = "as_monday"
 	AsTuesday   Part = "as_tuesday"

@@ -12,8 +12,8 @@ type OutsideShift struct {
 	// FlagFromMinutes is how much of a day's time must wait for approval before the day is marked "unapproved_time". Less
 	// time still waits and shows in the totals, but everyone who arrives a little early does not become an exception.
 	FlagFromMinutes int `json:"flag_from_minutes,omitzero"`
-	// ShortLunch also withholds the time by which a planned lunch was shortened. Without it that time is paid, as it is in
-	// release 0.5, and the day is marked "missing_break".
+	// ShortLunch also withholds the time by which a planned lunch was shortened. Without it that time is paid, and the
+	// day is marked "missing_break".
 	ShortLunch bool `json:"short_lunch,omitzero"`
 	// StandardDay lets people without a pattern work a standard day without approval, on a weekday on which they have no shift.
 	StandardDay bool `json:"standard_day,omitzero"`

@@ -393,8 +393,8 @@ func ValidName(s string) bool {
 	return true
 }
 
-// validLabel also runs when stored rules and sealed statements are read, so it must keep accepting U+0080 to U+009F, as
-// release 0.4 does. Package change refuses those in new labels.
+// validLabel also runs when stored rules and sealed statements are read, so it must keep accepting U+0080 to U+009F, which
+// release 0.4 stored. Package change refuses those in new labels.
 func validLabel(field, s string) *punch.Error {
 	if s == "" || utf8.RuneCountInString(s) > MaxLabel || !utf8.ValidString(s) || hasControl(s) {
 		return punch.InvalidField(field, "must be 1 to %d characters of text without control characters", MaxLabel)

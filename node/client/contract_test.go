@@ -61,7 +61,7 @@ func TestAgainstTheRealAPI(t *testing.T) {
 	if b := batch[0]; b.Err != nil || !b.Receipt.Replayed {
 		t.Errorf("a replay: %+v", b)
 	}
-	if b := batch[2]; b.Err != nil || !b.Receipt.Late || !b.Receipt.NeedsReview || !b.Receipt.Review { //nolint:staticcheck // both names hold
+	if b := batch[2]; b.Err != nil || !b.Receipt.Late || !b.Receipt.NeedsReview {
 		t.Errorf("an old punch: %+v", b)
 	}
 	for i, want := range map[int]Error{

@@ -94,7 +94,7 @@ func (w *wireReceipt) receipt() (punch.Receipt, error) {
 		PunchedAt: w.PunchedAt.UTC(), ReceivedAt: w.ReceivedAt.UTC(), RecordedAt: w.RecordedAt.UTC(),
 		Zone: w.Zone, UTCOffset: offset, HomeRegion: w.HomeRegion, EntryRegion: w.EntryRegion, Sender: w.Sender,
 		Late: slices.Contains(w.Marks, "late"), NeedsReview: slices.Contains(w.Marks, "review"),
-		Review: slices.Contains(w.Marks, "review"), TraceID: w.TraceID, Replayed: w.Replayed, //nolint:staticcheck // programs still read Review
+		TraceID: w.TraceID, Replayed: w.Replayed,
 	}, nil
 }
 

@@ -21,9 +21,6 @@ type Store interface {
 	ListCompanies(ctx context.Context, after string, limit int) ([]crdb.Company, error)
 }
 
-// Columns are the columns of an import file. Its header names them in any order.
-var Columns = []string{"company", "name", "home_region", "time_zone"}
-
 var schema = table.Schema{Columns: []table.Column{
 	{Name: "company", Required: true, Type: table.ID, Fallback: []string{"ID", "Code", "Empresa", "Código", "Firma", "Mandant"},
 		Words: []string{"Company ID", "Company code", "Company number", "ID de empresa", "Código de empresa", "Firmen-ID", "Firmennummer", "Mandantennummer"}},

@@ -97,7 +97,7 @@ func (db *DB) changeAccess(ctx context.Context, by enrol.Session, do func(contex
 // SetRoles replaces the roles of a person, in the roster and on invited devices. Links and single-role sessions end if
 // their role is reduced. by is the owner who asks, or empty for an operator.
 func (db *DB) SetRoles(ctx context.Context, company, employee string, g access.Grant, by string) error {
-	_, err := db.operate(ctx, roster.Change{Company: company}, change.Roles{Employee: employee, Grant: g, Maker: by, AnySite: true})
+	_, err := db.operate(ctx, roster.Change{Company: company}, change.Roles{Employee: employee, Grant: g, Maker: by})
 	return err
 }
 

@@ -40,7 +40,7 @@ func (s *scannedPunch) stored(key punch.Key) *punch.Stored {
 		Company: key.Company, Employee: key.Employee, ID: key.ID, Kind: punch.Kind(*s.Kind),
 		PunchedAt: s.PunchedAt.UTC(), ReceivedAt: s.ReceivedAt.UTC(), RecordedAt: s.RecordedAt.UTC(),
 		Zone: *s.Zone, UTCOffset: *s.UTCOffset, HomeRegion: *s.Home, EntryRegion: *s.EntryRegion, Sender: s.Sender,
-		Late: *s.Late, NeedsReview: *s.Review, Review: *s.Review, //nolint:staticcheck // programs still read Review
+		Late: *s.Late, NeedsReview: *s.Review,
 	}}
 	if s.TraceID != nil {
 		stored.TraceID = *s.TraceID

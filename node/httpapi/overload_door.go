@@ -134,8 +134,3 @@ func bearer(r *http.Request) string {
 	}
 	return strings.TrimSpace(token)
 }
-
-// AtDoor judged a request before net/http read it.
-//
-// Deprecated: It passes every request, and ServeHTTP asks the gate.
-func (*API) AtDoor([]byte) (answer []byte, v admission.Verdict) { return nil, admission.Pass }

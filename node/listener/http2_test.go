@@ -44,7 +44,7 @@ func mustServePhones(t *testing.T, limit int, grace time.Duration) *phones {
 	})
 	var err error
 	p.Listener, err = New(Config{Addr: "127.0.0.1:0", MaxConnections: limit}, Deps{
-		Server: &http.Server{Handler: handler, TLSConfig: server}, Door: &Door{Handshake: func() bool { return !p.overloaded.Load() }},
+		Server: &http.Server{Handler: handler, TLSConfig: server}, Door: &Door{Handshake: func(string) bool { return !p.overloaded.Load() }},
 		Log: slog.New(slog.DiscardHandler), Failed: func(err error) { t.Error(err) },
 	})
 	if err != nil {

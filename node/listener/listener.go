@@ -10,8 +10,6 @@ import (
 	"net"
 	"net/http"
 	"time"
-
-	"github.com/punchclock/punchclock/node/admission"
 )
 
 const (
@@ -39,29 +37,13 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// Door decides about new connections. Its functions may be nil.
+// Door decides about new connections. Its functions may be nil. They get the connection's source, an opaque name that is the
+// same for all connections of one client, and empty if the client is not known.
 type Door struct {
-	// Deprecated: Judge is not called. The handler decides about every request.
-	Judge func(request []byte) (answer []byte, v admission.Verdict)
 	// Connect reports whether a new connection may enter now.
-	Connect func() bool
-	// Deprecated: Wasted is not called.
-	Wasted func(after time.Duration)
-	// Deprecated: The server's IdleTimeout applies.
-	Timeout time.Duration
+	Connect func(source string) bool
 	// Handshake waits for the turn of a TLS handshake. If it returns false, the connection is reset.
-	Handshake func() bool
-	// ConnectFrom and HandshakeFrom replace Connect and Handshake if they are set. They also get the connection's source,
-	// an opaque name that is the same for all connections of one client, and empty if the client is not known.
-	ConnectFrom, HandshakeFrom func(source string) bool
-}
-
-// withSource returns from if it is set, and otherwise a function that calls plain. It returns nil if both are nil.
-func withSource(from func(source string) bool, plain func() bool) func(source string) bool {
-	if from != nil || plain == nil {
-		return from
-	}
-	return func(string) bool { return plain() }
+	Handshake func(source string) bool
 }
 
 // Deps is what a listener serves. Door may be nil.
@@ -89,11 +71,10 @@ func New(cfg Config, deps Deps) (*Listener, error) {
 	}
 	c := newConnections(min(cfg.MaxConnections, openFiles()/10*9), nil)
 	if deps.Door != nil {
-		c.admit = withSource(deps.Door.ConnectFrom, deps.Door.Connect)
+		c.admit = deps.Door.Connect
 		deps.Server.ConnContext = withArrival
-		handshake := withSource(deps.Door.HandshakeFrom, deps.Door.Handshake)
-		if handshake != nil && deps.Server.TLSConfig != nil {
-			deps.Server.TLSConfig = c.paceHandshakes(deps.Server.TLSConfig, handshake)
+		if deps.Door.Handshake != nil && deps.Server.TLSConfig != nil {
+			deps.Server.TLSConfig = c.paceHandshakes(deps.Server.TLSConfig, deps.Door.Handshake)
 		}
 	}
 	deps.Server.ConnState = c.follow

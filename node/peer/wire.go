@@ -48,7 +48,7 @@ func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFu
 	},
 		Stamp: punch.Stamp{
 			ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
-			Late: w.GetLate(), NeedsReview: w.GetReview(), Review: w.GetReview(), //nolint:staticcheck // programs still read Review
+			Late: w.GetLate(), NeedsReview: w.GetReview(),
 			Sender: punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()},
 		},
 		Route: punch.Route{HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset()},
@@ -110,7 +110,6 @@ func resultFromWire(p *punch.Punch, w *peerpb.Result) punch.Outcome {
 		r.TraceID = o.GetTraceId()
 		r.Late = o.GetLate()
 		r.NeedsReview = o.GetReview()
-		r.Review = o.GetReview() //nolint:staticcheck // programs still read Review
 		r.Zone = o.GetZone()
 		r.UTCOffset = o.GetUtcOffset()
 		r.Sender = punch.Sender{Role: o.GetSenderRole(), Subject: o.GetSenderSubject()}

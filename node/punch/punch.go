@@ -78,9 +78,6 @@ type Stamp struct {
 	Late        bool   // older than LateAfter when it arrived
 	NeedsReview bool   // so old that the device's clock must have been wrong
 
-	// Deprecated: Use NeedsReview, which has the same value.
-	Review bool
-
 	Sender Sender
 }
 
@@ -171,22 +168,18 @@ type Receipt struct {
 	// Replayed is set when an earlier request had committed the punch.
 	Replayed bool
 
-	// Deprecated: Use NeedsReview, which has the same value.
-	Review bool
-
 	// Sender sent the request that stored the punch. A replay by somebody else does not change it.
 	Sender Sender
 }
 
 // Receipt returns the receipt of p as committed at recordedAt.
 func (p *Punch) Receipt(recordedAt time.Time) Receipt {
-	review := p.NeedsReview || p.Review
 	return Receipt{
 		Company: p.Company, Employee: p.Employee, ID: p.ID, Kind: p.Kind,
 		PunchedAt: p.PunchedAt(), ReceivedAt: p.ReceivedAt, RecordedAt: recordedAt.UTC(),
 		Zone: p.Zone, UTCOffset: p.UTCOffset,
 		HomeRegion: p.HomeRegion, EntryRegion: p.EntryRegion,
-		Late: p.Late, NeedsReview: review, Review: review, TraceID: p.TraceID, Sender: p.Sender,
+		Late: p.Late, NeedsReview: p.NeedsReview, TraceID: p.TraceID, Sender: p.Sender,
 	}
 }
 

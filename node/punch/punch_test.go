@@ -133,7 +133,7 @@ func TestOldPunchesAreMarkedAndNeverRefused(t *testing.T) {
 		r := aRequest()
 		r.ID = IDAt(now.Add(-c.age))
 		p := Stamped(r, now, "eu-west", "")
-		if p.Late != c.late || p.NeedsReview != c.review || p.Receipt(p.ReceivedAt).Review != c.review || p.CheckClock(0) != nil {
+		if p.Late != c.late || p.NeedsReview != c.review || p.Receipt(p.ReceivedAt).NeedsReview != c.review || p.CheckClock(0) != nil {
 			t.Errorf("%s old: late %t, review %t, refused %v", c.age, p.Late, p.NeedsReview, p.CheckClock(0))
 		}
 	}

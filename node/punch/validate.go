@@ -112,7 +112,7 @@ func Stamped(r Request, now time.Time, entryRegion, traceID string) Punch {
 	age := now.Sub(r.PunchedAt())
 	return Punch{Request: r, Stamp: Stamp{
 		ReceivedAt: now, EntryRegion: entryRegion, TraceID: traceID,
-		Late: age > LateAfter, NeedsReview: age > ReviewAfter, Review: age > ReviewAfter,
+		Late: age > LateAfter, NeedsReview: age > ReviewAfter,
 	}}
 }
 

@@ -116,7 +116,7 @@ func (c *evacuateCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	list, err := client.EvacuateShare(ctx, c.Region, c.Share, adminapi.Request{For: c.For, GossipOnly: c.GossipOnly})
+	list, err := client.Evacuate(ctx, c.Region, c.Share, adminapi.Request{For: c.For, GossipOnly: c.GossipOnly})
 	if err != nil {
 		return err
 	}

@@ -21,26 +21,16 @@ type Roles struct {
 	// Maker is the owner who makes the change, or empty for an operator. The change is refused with access.ErrJustRevoked
 	// if her own access has just been revoked.
 	Maker string
-	// AnySite accepts sites that the company has not described yet, as the released method DB.SetRoles does.
-	AnySite bool
-}
-
-// sitesToCheck returns the sites of the grant that the company must have.
-func (r Roles) sitesToCheck() []string {
-	if r.AnySite {
-		return nil
-	}
-	return access.Select(r.Grant.Team).Sites
 }
 
 func (r Roles) needs() (Needs, error) {
 	return Needs{
-		People: []string{r.Employee}, RolesOf: r.Employee, Maker: r.Maker, WithoutSettings: len(r.sitesToCheck()) == 0,
+		People: []string{r.Employee}, RolesOf: r.Employee, Maker: r.Maker, WithoutSettings: len(access.Select(r.Grant.Team).Sites) == 0,
 	}, r.Grant.Validate()
 }
 
 func (r Roles) decide(d *decision) error {
-	if err := d.checkSites(r.sitesToCheck()); err != nil {
+	if err := d.checkSites(access.Select(r.Grant.Team).Sites); err != nil {
 		return err
 	}
 	if d.stored.MakerRevoked {

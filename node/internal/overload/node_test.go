@@ -156,14 +156,14 @@ func (n *node) connect(source string) bool {
 		}
 	}
 	n.cpu.work(costOfReset)
-	if !n.gate.EnterConnectionFrom(source) {
+	if !n.gate.EnterConnection(source) {
 		return false
 	}
 	n.cpu.work(costOfAccept)
 	if !n.tls {
 		return true
 	}
-	if !n.gate.EnterHandshakeFrom(source) {
+	if !n.gate.EnterHandshake(source) {
 		return false
 	}
 	n.cpu.work(costOfHandshake)

@@ -175,13 +175,6 @@ func (s *Service) BeginPasskey(ctx context.Context) ([]byte, error) {
 	if s.party == nil {
 		return nil, noPasskeys()
 	}
-	if s.deps.Mixed() {
-		options, ceremony, err := s.party.BeginDiscoverableLogin()
-		if err != nil {
-			return nil, err
-		}
-		return s.keep(ctx, "assertion", options, ceremony)
-	}
 	key, err := s.deps.Database.ChallengeKey(ctx)
 	if err != nil {
 		return nil, err
@@ -193,8 +186,8 @@ func (s *Service) BeginPasskey(ctx context.Context) ([]byte, error) {
 	return json.Marshal(options)
 }
 
-// resumeAssertion returns the ceremony that BeginPasskey began with a challenge. It spends a stored challenge. For a signed
-// one it returns the value for Credential.Spends.
+// resumeAssertion returns the ceremony that began with a challenge. For a signed challenge it also returns the value for
+// Credential.Spends. During an upgrade, nodes of 0.7 store their challenges instead, and such a one is spent here.
 func (s *Service) resumeAssertion(ctx context.Context, text string) (ceremony webauthn.SessionData, spends string, err error) {
 	challenge, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil || len(challenge) != challengeBytes || s.party == nil {

@@ -29,16 +29,13 @@ type Mail struct {
 type Deps struct {
 	Database Database
 	Mail     *Mail // nil turns codes by e-mail off
-	// Mixed reports whether nodes of another release are running. Those of release 0.4 know neither signed challenges nor
-	// an Arrival, and any node may get the next request of a sign-in.
-	Mixed func() bool
-	Log   *slog.Logger
+	Log      *slog.Logger
 }
 
 // Service implements the ways to sign in again.
 type Service struct {
 	Store
-	deps    *Deps              // a pointer, because programs of release 0.4 may compare a Service
+	deps    Deps
 	party   *webauthn.WebAuthn // nil without a domain
 	letters chan Letter
 }
@@ -53,7 +50,7 @@ const (
 
 // New returns a Service. Passkeys are off if the domain is empty.
 func New(party Party, deps Deps) (*Service, error) {
-	s := &Service{Store: deps.Database, deps: &deps, letters: make(chan Letter, maxLetters)}
+	s := &Service{Store: deps.Database, deps: deps, letters: make(chan Letter, maxLetters)}
 	var err error
 	if party.Domain != "" {
 		s.party, err = party.open()
@@ -65,13 +62,13 @@ func New(party Party, deps Deps) (*Service, error) {
 type Ways struct {
 	Mail          bool   `json:"mail"`
 	PasskeyDomain string `json:"passkey_domain,omitempty"`
-	// TakesToken says that every node accepts an Arrival.
+	// TakesToken says that the node accepts an Arrival. It is always true.
 	TakesToken bool `json:"takes_token,omitzero"`
 }
 
 // Ways returns the ways to sign in that this node offers.
 func (s *Service) Ways() Ways {
-	w := Ways{Mail: s.deps.Mail != nil, TakesToken: !s.deps.Mixed()}
+	w := Ways{Mail: s.deps.Mail != nil, TakesToken: true}
 	if s.party != nil {
 		w.PasskeyDomain = s.party.Config.RPID
 	}

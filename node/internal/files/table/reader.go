@@ -282,9 +282,6 @@ func (r *Reader) Rewind() { r.cursor = r.plainRows() }
 // Has reports whether the file has a column.
 func (r *Reader) Has(column string) bool { return r.header.has(column) }
 
-// Number returns the number of the last line that was read.
-func (r *Reader) Number() int { return r.cursor.line }
-
 // Bytes estimates how many bytes of the file Next has consumed, for a progress bar.
 func (r *Reader) Bytes() int64 {
 	if r.cursor.stream != nil {
