@@ -4,6 +4,7 @@
 package board
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,9 +12,8 @@ import (
 
 // Scope says whose attendance is read. An empty field does not restrict it.
 type Scope struct {
-	Company string
-	// Team is the name of a team, or the opaque text in which the API passes on several teams or sites.
-	Team     string
+	Company  string
+	Among    Selection
 	Employee string
 }
 
@@ -38,6 +38,9 @@ type Query struct {
 
 	Exceptions bool // only employees whose day has an exception
 }
+
+// CacheKey returns a text that differs for any two queries that may have different results.
+func (q Query) CacheKey() string { return fmt.Sprintf("%#v", q) }
 
 // Row is an employee on the board. Employees that have punched and are not in the roster have no name.
 type Row struct {

@@ -33,7 +33,7 @@ func BenchmarkBoard(b *testing.B) {
 				s.exec(days, company, i+1, i+part, date.Time())
 			}
 			var team board.Query
-			team.Team = "t7"
+			team.Among.Teams = []string{"t7"}
 			for name, q := range map[string]board.Query{
 				"all": {}, "status": {Status: attendance.Absent}, "late": {Late: true}, "unknown": {Unknown: true}, "search": {Search: "e1"},
 				"team": team,

@@ -21,7 +21,7 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 		page = board.Page{}
 		// expectPage makes all indexes look equally good, so it is used only without filters, which rely on the choice of
 		// an index.
-		if q.Team+q.Employee+q.Search+string(q.Status) == "" && !q.Late && !q.Unknown && !q.Exceptions {
+		if q.Among.Everybody() && q.Employee+q.Search+string(q.Status) == "" && !q.Late && !q.Unknown && !q.Exceptions {
 			if err := db.expectPage(ctx, v, q.Limit+1); err != nil {
 				return err
 			}
@@ -99,7 +99,7 @@ func (db *DB) boardSQL(q board.Query, by nameOrder) (sql string, args []any) {
 	search := strings.ToLower(q.Search)
 	rostered := func() string {
 		return `SELECT e.employee_id, ` + columns + ` FROM employees AS e` + db.joinDay(`e.employee_id`) +
-			` WHERE HERE(e) AND e.employee_id > $5` + cmp.Or(ofDay, ` AND `+employed) + amongOrVisiting(&args, q.Team, `$4`) +
+			` WHERE HERE(e) AND e.employee_id > $5` + cmp.Or(ofDay, ` AND `+employed) + amongOrVisiting(&args, q.Among, `$4`) +
 			and(`e.employee_id = $%d`, q.Employee) + and(`strpos(lower(`+by.key+` || ' ' || e.employee_id), lower($%d::text)) > 0`, by.fold(q.Search))
 	}
 	// unknown selects the days of ids that are not in the roster. EXCEPT compares only the ids in two indexes, so that
@@ -113,7 +113,7 @@ func (db *DB) boardSQL(q board.Query, by nameOrder) (sql string, args []any) {
 			EXCEPT SELECT e.employee_id FROM employees AS e WHERE HERE(e)` + bounds + page + `) AS u` + db.joinDay(`u.employee_id`)
 	}
 	switch {
-	case q.Team != "" || q.Employee != "": // the caller may be limited to these, so unknown employees are never listed
+	case !q.Among.Everybody() || q.Employee != "": // the caller may be limited to these, so unknown employees are never listed
 		sql = rostered() + ` AND ` + strconv.FormatBool(!q.Unknown)
 	case q.Unknown:
 		sql = unknown()
@@ -150,9 +150,9 @@ func (db *DB) countRows(ctx context.Context, v *companyView, q board.Query) (boa
 		FULL JOIN (SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND ` + employed + `) AS e ON e.employee_id = d.employee_id GROUP BY 1
 		UNION ALL SELECT '', 0, count(*)` + onDate + ` AND ` + cameLate
 	args := []any{q.Date.Time()}
-	if q.Team != "" {
+	if !q.Among.Everybody() {
 		sql = `SELECT coalesce(d.status, ''), count(*), count(*) FILTER (WHERE ` + cameLate + `) FROM employees AS e` + db.joinDay(`e.employee_id`) + `
-			WHERE HERE(e)` + amongOrVisiting(&args, q.Team, `$4`) + ` AND (d.status IS NOT NULL OR ` + employed + `) GROUP BY 1`
+			WHERE HERE(e)` + amongOrVisiting(&args, q.Among, `$4`) + ` AND (d.status IS NOT NULL OR ` + employed + `) GROUP BY 1`
 	}
 	c := board.Counts{ByStatus: make(map[attendance.Status]int)}
 	rows, _ := v.last().query(ctx, sql, args...) // ForEachRow returns the error

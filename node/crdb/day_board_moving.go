@@ -65,7 +65,7 @@ func (db *DB) everyoneOnBoard(ctx context.Context, v *companyView, q board.Query
 	var rows []board.Row
 	var punched []string
 	into(&rows, scanBoardRow, v.queue(sql, args...))
-	if q.Team == "" && q.Employee == "" {
+	if q.Among.Everybody() && q.Employee == "" {
 		into(&punched, pgx.RowTo[string], v.queue(`SELECT DISTINCT p.employee_id FROM punches AS p WHERE HERE(p) AND p.day BETWEEN $4 AND $5 LIMIT $6`,
 			(q.Date-1).Time(), (q.Date+1).Time(), 2*q.Limit+1))
 	}

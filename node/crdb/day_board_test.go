@@ -65,9 +65,9 @@ func TestBoardOfADate(t *testing.T) {
 				want   []string
 			}{
 				"all":     {func(*board.Query) {}, []string{"e-0", "e-1", "e-2", "e-3", "stranger"}},
-				"team":    {func(q *board.Query) { q.Team = "paint" }, []string{"e-0", "e-2"}},
+				"team":    {func(q *board.Query) { q.Among.Teams = []string{"paint"} }, []string{"e-0", "e-2"}},
 				"status":  {func(q *board.Query) { q.Status = attendance.Present }, []string{"e-0", "e-2"}},
-				"both":    {func(q *board.Query) { q.Status, q.Team = attendance.Present, "body" }, nil},
+				"both":    {func(q *board.Query) { q.Status, q.Among.Teams = attendance.Present, []string{"body"} }, nil},
 				"name":    {func(q *board.Query) { q.Search = "pERSON 1" }, []string{"e-1"}},
 				"id":      {func(q *board.Query) { q.Search = "E-3" }, []string{"e-3"}},
 				"unknown": {func(q *board.Query) { q.Unknown = true }, []string{"stranger"}},
@@ -109,7 +109,7 @@ func TestBoardOfADate(t *testing.T) {
 				counts.ByStatus[attendance.Late] != 1 || counts.ByStatus[attendance.Working] != 1 {
 				t.Errorf("the counts are %+v, %v", counts, err)
 			}
-			counts, _, err = s.Counts(s.ctx, "eu-west", board.Query{Scope: board.Scope{Company: company, Team: "body"}, Date: date}, look)
+			counts, _, err = s.Counts(s.ctx, "eu-west", board.Query{Scope: board.Scope{Company: company, Among: board.Selection{Teams: []string{"body"}}}, Date: date}, look)
 			if err != nil || counts.NotFolded != 1 || len(counts.ByStatus) != 1 || counts.ByStatus[attendance.Late] != 1 {
 				t.Errorf("the counts of a team are %+v, %v", counts, err)
 			}
@@ -163,12 +163,12 @@ func TestPeopleWithTheirDays(t *testing.T) {
 			if err != nil || more || len(one) != 1 || len(one[0].Days) != 2 || one[0].Days[0].Date != date || one[0].Days[1].Revision != 2 {
 				t.Errorf("one employee: %+v, %t, %v", one, more, err)
 			}
-			team, _, _, err := s.People(s.ctx, "eu-west", board.Span{Scope: board.Scope{Company: company, Team: "paint"}, From: date, To: date, Limit: 10}, look)
+			team, _, _, err := s.People(s.ctx, "eu-west", board.Span{Scope: board.Scope{Company: company, Among: board.Selection{Teams: []string{"paint"}}}, From: date, To: date, Limit: 10}, look)
 			if err != nil || len(team) != 3 {
 				t.Errorf("a team: %+v, %v", team, err)
 			}
 		}
-		for _, q := range []board.Query{{Scope: board.Scope{Team: "paint"}}, {Status: attendance.Present}, {Search: "b"}, {}} {
+		for _, q := range []board.Query{{Scope: board.Scope{Among: board.Selection{Teams: []string{"paint"}}}}, {Status: attendance.Present}, {Search: "b"}, {}} {
 			q.Company, q.Date, q.Limit = company, date, 10
 			page, _, err := s.Board(s.ctx, "eu-west", q, look)
 			i := slices.IndexFunc(page.Rows, func(r board.Row) bool { return r.Employee == "b" })
@@ -261,7 +261,7 @@ func TestLateIsFoundUnderAnotherStatus(t *testing.T) {
 		s.record(company, "ben", punch.In, at("08:00"))  // has no shift
 		s.rebuild(company, date, date)
 		for team, want := range map[string]int{"": 1, "paint": 1, "body": 0} {
-			q := board.Query{Scope: board.Scope{Company: company, Team: team}, Date: date, Late: true, Limit: 9}
+			q := board.Query{Scope: board.Scope{Company: company, Among: board.Selection{}.Filtered(team, "")}, Date: date, Late: true, Limit: 9}
 			if page, _, err := s.Board(s.ctx, string(foldHome), q, look); err != nil || len(page.Rows) != want {
 				t.Errorf("late in team %q are %+v, %v; want %d", team, page.Rows, err, want)
 			}
@@ -289,7 +289,7 @@ func TestLateIsReadFromTheParsedDay(t *testing.T) {
 			s.exec(`UPDATE days SET document = $3 WHERE company_id = $1 AND employee_id = $2`, company, employee, document)
 		}
 		for _, team := range []string{"", "paint"} {
-			q := board.Query{Scope: board.Scope{Company: company, Team: team}, Date: date, Late: true, Limit: 9}
+			q := board.Query{Scope: board.Scope{Company: company, Among: board.Selection{}.Filtered(team, "")}, Date: date, Late: true, Limit: 9}
 			if page, _, err := s.Board(s.ctx, "eu-west", q, look); err != nil || len(page.Rows) != 1 || page.Rows[0].Employee != "late" {
 				t.Errorf("late in team %q are %+v, %v; want only the employee late", team, page.Rows, err)
 			}

@@ -185,7 +185,7 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 		sql += ` AND ` + acrossEmployees
 	}
 	// The team is filtered before the limit applies, so that other teams' corrections cannot fill the page.
-	sql += inScope(&args, q.Team, `c.employee_id`)
+	sql += inScope(&args, q.Among, `c.employee_id`)
 	if q.After != (attendance.ID{}) {
 		madeAt, err := db.timeOfCursor(ctx, home, company, q.After)
 		if err != nil {

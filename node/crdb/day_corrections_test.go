@@ -27,7 +27,7 @@ func (s *testStore) readDecisions(home region.Name, company string, one attendan
 	d.corrections, errs["corrections"] = s.Corrections(s.ctx, home, company, q)
 	q.Waiting = true
 	d.waiting, errs["waiting"] = s.Corrections(s.ctx, home, company, q)
-	q.Waiting, q.Team = false, "paint"
+	q.Waiting, q.Among.Teams = false, []string{"paint"}
 	d.ofTeam, errs["of a team"] = s.Corrections(s.ctx, home, company, q)
 	d.one, errs["one"] = s.Correction(s.ctx, home, company, one)
 	d.history, errs["history"] = s.DayHistory(s.ctx, home, company, "anna", date)

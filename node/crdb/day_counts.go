@@ -51,7 +51,7 @@ const (
 
 // Counts returns how many employees have each status on the date, in a scope.
 func (db *DB) Counts(ctx context.Context, home string, q board.Query, look board.Look) (c board.Counts, age time.Duration, err error) {
-	storable := q.Team == "" && tally.Covers(q.Date, time.Now())
+	storable := q.Among.Everybody() && tally.Covers(q.Date, time.Now())
 	if _, large := db.largeBoards.Load(q.Company); large && storable {
 		return db.storedCounts(ctx, home, q, look)
 	}

@@ -119,7 +119,7 @@ func TestTheNextDatesPayAdjustments(t *testing.T) {
 		}
 		s.rebuild(company, date, date)
 		for team, want := range map[string]int{"": 3, "paint": 1} {
-			scope := board.Scope{Company: company, Team: team}
+			scope := board.Scope{Company: company, Among: board.Selection{}.Filtered(team, "")}
 			span := board.Span{Scope: scope, From: date + 7, To: date + 13, Limit: 9}
 			people, _, _, err := s.People(s.ctx, home, span, board.Look{Fresh: true})
 			if err != nil || len(people) != want || people[0].Name != "Anna" || len(people[0].Adjustments) != 1 {

@@ -116,7 +116,7 @@ func (v *companyView) accounts(ctx context.Context, q ledger.FlexitimeQuery) ([]
 		sql += ` AND e.employee_id = ANY ($7::text[])`
 		args = append(args, q.Only)
 	}
-	sql += among(&args, q.Team)
+	sql += among(&args, q.Among)
 	return collect(ctx, v, scanFlexitimeAccount, sql+` ORDER BY 1 LIMIT $6`, args...)
 }
 

@@ -49,14 +49,14 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 // gridEntries reads a page of the people with a rank up to lastRank. It groups a union instead of joining, so that stale
 // statistics cannot lead the planner to a nested loop.
 func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRank int, by nameOrder) ([]days.GridPosition, error) {
-	args := []any{q.From.Time(), q.To.Time(), lastRank, q.After.Rank, by.cursor(q.After.Name), q.After.Employee, q.Team == "", by.fold(q.Search), q.Limit}
+	args := []any{q.From.Time(), q.To.Time(), lastRank, q.After.Rank, by.cursor(q.After.Name), q.After.Employee, q.Among.Everybody(), by.fold(q.Search), q.Limit}
 	var one string
 	if q.Employee != "" {
 		one = ` AND employee_id = $13::text`
 		args = append(args, q.Employee)
 	}
 	// Only rows from the roster have postings that are not NULL, which is how the outer query keeps to the chosen team.
-	chosen := among(&args, q.Team)
+	chosen := among(&args, q.Among)
 	inPeriod := ` FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5` + one
 	parts := []string{
 		fmt.Sprintf(`SELECT e.employee_id, e.name, %s AS name_key, e.team, CASE WHEN (e.active_from IS NULL OR e.active_from < $5::date + 2)
@@ -69,7 +69,7 @@ func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRa
 		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d, NULL::text`, days.RankOther)
 		parts = append(parts, others+` FROM adjustments AS a WHERE HERE(a) AND (`+adjusts+` OR `+booked+`)`+one)
 		// As in totals, only the roster decides who is in a team, so a team's page needs no people who merely have days.
-		if q.Team == "" {
+		if q.Among.Everybody() {
 			parts = append(parts, others+inPeriod+` GROUP BY employee_id`)
 		}
 	}

@@ -72,8 +72,8 @@ func (db *DB) peopleAnd(ctx context.Context, v *companyView, s board.Span, w *wh
 	ids := roster + page + adjusted + page + ` UNION (SELECT DISTINCT d.employee_id FROM days AS d
 		WHERE HERE(d) AND d.employee_id > $6 AND d.work_date BETWEEN $4 AND $5` + page
 	args := []any{s.From.Time(), s.To.Time(), s.After, s.Limit + 1}
-	if s.Team != "" {
-		chosen := among(&args, s.Team)
+	if !s.Among.Everybody() {
+		chosen := among(&args, s.Among)
 		ids = roster + chosen + page + adjusted +
 			` AND a.employee_id IN (SELECT e.employee_id FROM employees AS e WHERE HERE(e)` + chosen + `)` + page
 	}

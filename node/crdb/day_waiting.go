@@ -25,7 +25,7 @@ func (db *DB) WaitingDays(ctx context.Context, home string, q *inbox.Query) (lis
 		args = append(args, q.UnflaggedFrom.Time())
 		wanted = `((d.work_date >= $9 AND d.punches > 0) OR ` + flagged + `)`
 	}
-	inPage := `HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (d.work_date, d.employee_id) > ($6, $7)` + inScope(&args, q.Team, `d.employee_id`)
+	inPage := `HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (d.work_date, d.employee_id) > ($6, $7)` + inScope(&args, q.Among, `d.employee_id`)
 	const adjusted = `SELECT 1 FROM adjustments AS a WHERE HERE(a) AND a.employee_id = d.employee_id AND a.work_date = d.work_date`
 	sql := `SELECT w.work_date, w.employee_id, coalesce(e.name, ''), coalesce(e.team, ''), w.adjusted, w.document FROM (
 			(SELECT d.work_date, d.employee_id, false AS adjusted, d.document FROM days AS d

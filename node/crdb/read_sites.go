@@ -8,27 +8,25 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 )
 
-// among returns " AND" and the condition that the employee e is within team, which is the Team of a board.Scope. It
-// returns "" if team is empty. It appends its parameters to args, which are those of a companyView's statement from $4
-// on. access.Selection.Covers applies the same rule to one person.
-func among(args *[]any, team string) string { return amongOrVisiting(args, team, "") }
+// among returns " AND" and the condition that the employee e is within a selection, or "" for everybody. It appends its
+// parameters to args, which are those of a companyView's statement from $4 on. Selection.Covers applies the same rule to one
+// person.
+func among(args *[]any, s board.Selection) string { return amongOrVisiting(args, s, "") }
 
 // amongOrVisiting is like among, but a filter by site also passes people whom the rota has given a shift at that site on
 // a date, which is an SQL expression. This never widens the set of people that a manager may see.
-func amongOrVisiting(args *[]any, team, date string) (sql string) {
+func amongOrVisiting(args *[]any, s board.Selection, date string) (sql string) {
 	param := func(value any, kind string) string {
 		*args = append(*args, value)
 		return fmt.Sprintf("$%d::%s", len(*args)+3, kind)
 	}
-	s := access.Select(team)
 	at := func(sites ...string) string {
 		match := ` = ANY (` + param(sites, "text[]") + `)`
-		return `e.site` + match + ` OR e.former_site` + match + ` AND e.site_from > ` + param(s.Today, "date")
+		return `e.site` + match + ` OR e.former_site` + match + ` AND e.site_from > ` + param(s.Today.Time(), "date")
 	}
 	var limit []string
 	if len(s.Teams) == 1 {
@@ -63,11 +61,11 @@ const shiftsWithSiteSQL = `SELECT s.employee_id FROM shifts AS s WHERE HERE(s) A
 func siteMember(site string) string { return `"site":"` + site + `"` }
 
 // inScope is like among for a statement on another table, in which the SQL expression id names the employee.
-func inScope(args *[]any, team, id string) string {
-	if team == "" {
+func inScope(args *[]any, s board.Selection, id string) string {
+	if s.Everybody() {
 		return ""
 	}
-	return ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = ` + id + among(args, team) + `)`
+	return ` AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = ` + id + among(args, s) + `)`
 }
 
 // whereabouts is what decides an employee's site and zone.

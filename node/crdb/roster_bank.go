@@ -110,7 +110,7 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 		sql += ` AND e.employee_id = ANY ($6::text[])`
 		args = append(args, r.Only)
 	}
-	sql += among(&args, r.Team)
+	sql += among(&args, r.Among)
 	list, err := collect(ctx, v, scanStaff, sql+` ORDER BY e.employee_id LIMIT $5`, args...)
 	if err != nil || !bank.Exists(settings) {
 		return err

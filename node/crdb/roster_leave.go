@@ -40,7 +40,7 @@ func (db *DB) LeaveRequests(ctx context.Context, home string, q leave.Query) (li
 		}
 	}
 	filter(q.Employee != "", "r.employee_id =", q.Employee)
-	sql += among(&args, q.Team)
+	sql += among(&args, q.Among)
 	filter(q.State != "", "r.state =", string(q.State))
 	filter(q.Before != attendance.ID{}, "r.request_id <", [16]byte(q.Before))
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {

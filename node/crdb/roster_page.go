@@ -99,7 +99,7 @@ func (t *rosterTable) pageSQL(q *roster.Query) (sql string, args []any, err erro
 	if q.Employee != "" {
 		sql += ` AND t.employee_id = ` + param(q.Employee, "text")
 	}
-	sql += inScope(&args, q.Team, `t.employee_id`)
+	sql += inScope(&args, q.Among, `t.employee_id`)
 	return sql + ` ORDER BY ` + keys + ` LIMIT ` + param(q.Limit+1, "int8"), args, nil
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 )
 
@@ -43,7 +42,7 @@ func BenchmarkChain(b *testing.B) {
 				}
 			})
 			b.Run(fmt.Sprint(server.Engine, "/site/", people), func(b *testing.B) {
-				site := board.Scope{Company: company, Team: access.Selection{Site: "s1", Today: today.String()}.String()}
+				site := board.Scope{Company: company, Among: board.Selection{Site: "s1", Today: today}}
 				for b.Loop() {
 					if _, _, err := s.Counts(s.ctx, "us-east", board.Query{Scope: site, Date: today}, board.Look{Fresh: true}); err != nil {
 						b.Fatal(err)

@@ -45,7 +45,7 @@ func readStaff(ctx context.Context, v *companyView, q *people.Query, by nameOrde
 		args = append(args, value)
 		return fmt.Sprintf("$%d::%s", len(args)+3, kind)
 	}
-	where := []string{`HERE(e)` + among(&args, q.Team)}
+	where := []string{`HERE(e)` + among(&args, q.Among)}
 	if q.Employee != "" {
 		where = append(where, `e.employee_id = `+param(q.Employee, "text"))
 	}
@@ -93,7 +93,7 @@ func scanStaffAnd(row pgx.CollectableRow, more ...any) (p people.Person, err err
 // Teams returns the names of the teams in a scope.
 func (db *DB) Teams(ctx context.Context, home string, s board.Scope, look board.Look) (teams []string, age time.Duration, err error) {
 	args := []any{people.MaxTeams}
-	sql := `SELECT DISTINCT e.team FROM employees AS e WHERE HERE(e) AND e.team <> ''` + among(&args, s.Team) + ` ORDER BY e.team LIMIT $4::int8`
+	sql := `SELECT DISTINCT e.team FROM employees AS e WHERE HERE(e) AND e.team <> ''` + among(&args, s.Among) + ` ORDER BY e.team LIMIT $4::int8`
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) error {
 		teams, err = collect(ctx, v.last(), pgx.RowTo[string], sql, args...)
 		return err

@@ -226,7 +226,7 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 			if kind == roster.Holidays || kind == roster.Schedules || kind == roster.Settings {
 				continue
 			}
-			for _, q := range []roster.Query{{Kind: kind, Team: "kitchen"}, {Kind: kind, Employee: "anna"}} {
+			for _, q := range []roster.Query{{Kind: kind, Among: board.Selection{Teams: []string{"kitchen"}}}, {Kind: kind, Employee: "anna"}} {
 				if got := r.pages("us-east", q); len(got) != 1 || !strings.Contains(got[0], "anna") {
 					t.Errorf("%+v: %s, want those of anna", q, got)
 				}
@@ -240,7 +240,7 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 		if _, err := s.Flip(s.ctx, r.change.Company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
-		if got := r.pages("eu-west", roster.Query{Kind: roster.Employees, Team: "kitchen"}); len(got) != 1 {
+		if got := r.pages("eu-west", roster.Query{Kind: roster.Employees, Among: board.Selection{Teams: []string{"kitchen"}}}); len(got) != 1 {
 			t.Errorf("while the company moves: %s, want anna", got)
 		}
 	})

@@ -166,7 +166,7 @@ func (c *call) scope(p *parameters) board.Scope {
 	if s.BySite() && p.err == nil {
 		s.Today, p.err = c.api.dateOfSites(c, c.api.freshness(p))
 	}
-	scope.Team = s.String()
+	scope.Among = s
 	return scope
 }
 

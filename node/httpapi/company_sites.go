@@ -5,18 +5,17 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/people"
 )
 
 // dateOfSites returns the date for which a query looks up people's sites, which is today in the company's zone. That
 // takes a read of the company's rules, but most routes read them anyway.
-func (a *API) dateOfSites(c *call, look board.Look) (today string, err error) {
+func (a *API) dateOfSites(c *call, look board.Look) (today attendance.Date, err error) {
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		co, err := a.company(c, home, look)
 		if err == nil {
-			today = people.CompanyDate(&co.Company, c.at).String()
+			today = people.CompanyDate(&co.Company, c.at)
 		}
 		return err
 	})
@@ -25,7 +24,7 @@ func (a *API) dateOfSites(c *call, look board.Look) (today string, err error) {
 
 // sitesOf returns the sites to which a scope limits its people, or nil if they can be at any site.
 func sitesOf(scope board.Scope) []string {
-	switch s := access.Select(scope.Team); {
+	switch s := scope.Among; {
 	case s.Site != "":
 		return []string{s.Site}
 	case len(s.Teams) == 0:

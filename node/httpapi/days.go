@@ -186,7 +186,7 @@ func (a *API) totals(c *call) (reply, error) {
 func behindPage(span *board.Span, people []board.Person, more bool) timesheet.Settlement {
 	s := timesheet.Settlement{From: span.From, To: span.To, After: span.After}
 	switch {
-	case span.Team != "" || span.Employee != "":
+	case !span.Among.Everybody() || span.Employee != "":
 		s.Only = make([]string, len(people))
 		for i := range people {
 			s.Only[i] = people[i].Employee

@@ -31,12 +31,12 @@ type foldedBoard struct {
 
 // foldedBoards caches them by scope and date. It keeps failures too, so that a board that is too large is not tried at every
 // request.
-type foldedBoards = otter.Cache[board.Query, foldedBoard]
+type foldedBoards = otter.Cache[string, foldedBoard]
 
 func newFoldedBoards() *foldedBoards {
-	return otter.Must(&otter.Options[board.Query, foldedBoard]{
+	return otter.Must(&otter.Options[string, foldedBoard]{
 		MaximumWeight: 10 * mostFoldedRows,
-		Weigher:       func(_ board.Query, b foldedBoard) uint32 { return uint32(1 + len(b.rows)) },
+		Weigher:       func(_ string, b foldedBoard) uint32 { return uint32(1 + len(b.rows)) },
 		Executor:      func(task func()) { task() },
 	})
 }
@@ -47,16 +47,17 @@ func (a *API) foldBoard(c *call, home string, q *board.Query, page *board.Page, 
 	if a.deps.Levels.Level() >= region.CachedBoards {
 		return 0, false
 	}
-	key := board.Query{Scope: q.Scope, Date: q.Date, Limit: mostFoldedRows}
+	whole := board.Query{Scope: q.Scope, Date: q.Date, Limit: mostFoldedRows}
+	key := whole.CacheKey()
 	if old, found := a.folded.GetIfPresent(key); found && c.at.Sub(old.at) >= tempo.Poll(c.ctx, foldedBoardAge) {
 		a.folded.Invalidate(key)
 	}
-	load := otter.LoaderFunc[board.Query, foldedBoard](func(ctx context.Context, key board.Query) (foldedBoard, error) {
+	load := otter.LoaderFunc[string, foldedBoard](func(ctx context.Context, _ string) (foldedBoard, error) {
 		ctx, cancel := tempo.WithTimeout(ctx, foldPatience)
 		defer cancel()
-		rows, err := a.store.FoldedBoard(ctx, home, key, c.at)
+		rows, err := a.store.FoldedBoard(ctx, home, whole, c.at)
 		if err != nil {
-			a.deps.Log.DebugContext(ctx, "the board of a moving company shows its stored days", "company", key.Company, "error", err)
+			a.deps.Log.DebugContext(ctx, "the board of a moving company shows its stored days", "company", q.Company, "error", err)
 		}
 		return foldedBoard{rows: rows, at: a.deps.Clock(), failed: err != nil}, nil
 	})

@@ -28,10 +28,10 @@ const (
 )
 
 // settledBoards remembers when pages were last settled.
-type settledBoards = otter.Cache[board.Query, time.Time]
+type settledBoards = otter.Cache[string, time.Time]
 
 func newSettledBoards() *settledBoards {
-	return otter.Must(&otter.Options[board.Query, time.Time]{MaximumSize: 4096, Executor: func(task func()) { task() }})
+	return otter.Must(&otter.Options[string, time.Time]{MaximumSize: 4096, Executor: func(task func()) { task() }})
 }
 
 // settleBoard folds the missing and stale days of today's or yesterday's board on demand, so that the reader need not
@@ -48,13 +48,14 @@ func (a *API) settleBoard(c *call, home string, q board.Query, page *board.Page,
 		}
 	}
 	small := totalOf(counts) <= smallBoard
-	key := q
-	if small && counts.NotFolded > 0 && q.Team == "" {
+	asked := q
+	if small && counts.NotFolded > 0 && q.Among.Everybody() {
 		s.Only = nil
-		key = board.Query{Scope: q.Scope, Date: q.Date}
+		asked = board.Query{Scope: q.Scope, Date: q.Date}
 	} else if s.Only == nil {
 		return
 	}
+	key := asked.CacheKey()
 	if last, _ := a.settled.GetIfPresent(key); c.at.Sub(last) < boardPause || a.deps.Levels.Level() >= region.CachedBoards {
 		return
 	}

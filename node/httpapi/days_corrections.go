@@ -146,7 +146,7 @@ func (a *API) corrections(c *call) (reply, error) {
 	}
 	q := timesheet.CorrectionQuery{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: limit + 1, After: after}
 	if q.Employee == "" {
-		q.Team = scope.Team // a single employee needs no filter, because her team has been checked above
+		q.Among = scope.Among // a single employee needs no filter, because her team has been checked above
 	}
 	return a.answerCorrections(c, q, limit)
 }

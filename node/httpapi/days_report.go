@@ -121,7 +121,7 @@ func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader,
 	if err != nil || !withDays {
 		return r, err
 	}
-	accounts := bank.Query{Team: r.query.Team, From: dates.From, To: dates.To}
+	accounts := bank.Query{Among: r.query.Among, From: dates.From, To: dates.To}
 	if r.query.Employee != "" {
 		accounts.Only = []string{r.query.Employee}
 	}
@@ -169,7 +169,7 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	}
 	// A team comes from the roster. The whole company is settled before it is listed, because somebody whose punches have
 	// never been folded would be missing from the list.
-	if q.Team == "" && q.Employee == "" {
+	if q.Among.Everybody() && q.Employee == "" {
 		r.settle(c, home, timesheet.Settlement{From: q.From, To: q.To})
 		return r.list(c, home)
 	}

@@ -31,7 +31,7 @@ func (a *API) listLeave(c *call) (reply, error) {
 	if employee := p.text("employee"); employee != "" && p.err == nil {
 		// The team filter is dropped, because a manager need not belong to the team that she manages.
 		q.Employee = employee
-		q.Team = ""
+		q.Among = board.Selection{}
 		p.fail(a.authorizeLeave(c, employee))
 	}
 	if p.err != nil {

@@ -29,7 +29,7 @@ func (a *API) overtimeBank(c *call) (reply, error) {
 	p := c.parameters("from", "to", "employee", "team", "cursor", "limit")
 	scope := c.scope(p)
 	limit := p.limit(bank.PageSize)
-	q := bank.Query{Company: scope.Company, Team: scope.Team, After: p.cursor(), Limit: limit + 1}
+	q := bank.Query{Company: scope.Company, Among: scope.Among, After: p.cursor(), Limit: limit + 1}
 	if employee := c.narrow(p, p.text("employee")); employee != "" {
 		q.Only = []string{employee}
 	}

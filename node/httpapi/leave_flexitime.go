@@ -33,7 +33,7 @@ type wireFlexitime struct {
 func (a *API) flexitime(c *call) (reply, error) {
 	p := c.parameters("date", "employee", "team", "cursor", "limit", "fresh", "statement")
 	scope := c.scope(p)
-	q := ledger.FlexitimeQuery{Company: scope.Company, Team: scope.Team, After: p.cursor(), Limit: p.limit(maxTotalsPage), Primary: a.freshness(p).Fresh}
+	q := ledger.FlexitimeQuery{Company: scope.Company, Among: scope.Among, After: p.cursor(), Limit: p.limit(maxTotalsPage), Primary: a.freshness(p).Fresh}
 	if employee := c.narrow(p, p.text("employee")); employee != "" {
 		q.Only = []string{employee}
 	}

@@ -41,7 +41,7 @@ func (a *API) readRoster(c *call) (reply, error) {
 	look := a.freshness(p)
 	q := roster.Query{Company: scope.Company, Kind: kind, Limit: p.limit(maxRosterPage)}
 	if personal { // holidays, schedules and settings belong to no team
-		q.Team = scope.Team
+		q.Among = scope.Among
 		q.Employee = p.text("employee")
 	}
 	if s := p.values.Get("cursor"); s != "" {

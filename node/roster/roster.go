@@ -11,6 +11,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
@@ -49,10 +50,11 @@ type Change struct {
 type Query struct {
 	Company string
 	Kind    Kind
-	// Team and Employee limit entries that belong to employees. Empty means all.
-	Team, Employee string
-	After          []string // the key of the entry before the page
-	Limit          int
+	// Among and Employee limit entries that belong to employees. Empty means all.
+	Among    board.Selection
+	Employee string
+	After    []string // the key of the entry before the page
+	Limit    int
 }
 
 // Page is a page of entries in the form in which Import.JSON takes them. PINs are left out.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -165,7 +166,7 @@ type Entry struct {
 // CorrectionQuery selects corrections.
 type CorrectionQuery struct {
 	Employee string // empty: of all employees
-	Team     string // of the employee in the roster; empty: of all teams
+	Among    board.Selection
 	From, To attendance.Date
 	Waiting  bool // only requests without a decision
 	Limit    int

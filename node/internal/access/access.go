@@ -17,7 +17,7 @@ const maxTeam = 200
 
 var assignable = []auth.Role{auth.Employee, auth.Manager, auth.Payroll, auth.Owner}
 
-// Grant is the roles of a person. Team limits a manager to some teams or sites, and holds a Selection in its text form.
+// Grant is the roles of a person. Team limits a manager to some teams or sites, and is the stored form of Limit.
 type Grant struct {
 	Roles []auth.Role `json:"roles"`
 	Team  string      `json:"team,omitempty"`
@@ -61,7 +61,7 @@ func (g Grant) Validate() error {
 		return punch.InvalidField("roles", "must be one or more of %v", assignable)
 	case g.Team != "" && (!g.Has(auth.Manager) || g.Has(auth.Owner)):
 		return punch.InvalidField("team", "is only for a manager who is not an owner")
-	case slices.ContainsFunc(Select(g.Team).Teams, func(team string) bool { return !ValidTeam(team) }):
+	case slices.ContainsFunc(g.Limit().Teams, func(team string) bool { return !ValidTeam(team) }):
 		return punch.InvalidField("team", "must be at most %d bytes of UTF-8 without control characters", maxTeam)
 	}
 	return nil
@@ -71,7 +71,7 @@ func (g Grant) Validate() error {
 // An owner's rights count as part of the role manager.
 func (g Grant) Reduced(next Grant) (roles []string) {
 	lost := func(r auth.Role) bool { return g.Has(r) && !next.Has(r) }
-	if lost(auth.Owner) || lost(auth.Manager) || (g.Has(auth.Manager) && !Select(next.Team).includes(Select(g.Team))) {
+	if lost(auth.Owner) || lost(auth.Manager) || (g.Has(auth.Manager) && !next.Limit().Includes(g.Limit())) {
 		roles = append(roles, string(auth.Manager))
 	}
 	if lost(auth.Payroll) {

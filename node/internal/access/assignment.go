@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -24,11 +25,10 @@ type Assignment struct {
 	Sites []string    `json:"sites,omitempty"`
 }
 
-// Assignment converts the grant, and lists its implied roles too. A limit of exactly one team goes into Team, where older
-// clients look for it.
+// Assignment converts the grant, and lists its implied roles too. A limit of exactly one team goes into Team.
 func (g Grant) Assignment() Assignment {
 	a := Assignment{Roles: g.Complete().Roles}
-	s := Select(g.Team)
+	s := g.Limit()
 	if len(s.Teams) == 1 && len(s.Sites) == 0 {
 		a.Team = s.Teams[0]
 	} else {
@@ -40,12 +40,12 @@ func (g Grant) Assignment() Assignment {
 
 // Grant returns the stored form, or an Invalid error that names the wrong field.
 func (a Assignment) Grant() (Grant, error) {
-	s := Selection{Teams: a.Teams, Sites: a.Sites}
+	s := board.Selection{Teams: a.Teams, Sites: a.Sites}
 	if a.Team != "" {
 		s.Teams = append(slices.Clone(s.Teams), a.Team)
 	}
 	s.Teams = slices.Compact(slices.Sorted(slices.Values(s.Teams)))
-	g := Grant{a.Roles, s.String()}
+	g := Grant{a.Roles, formatLimit(s)}
 	switch {
 	case a.Team != "" && !ValidTeam(a.Team):
 		return g, punch.InvalidField("team", "must be at most %d bytes of UTF-8 without control characters", maxTeam)
@@ -53,7 +53,7 @@ func (a Assignment) Grant() (Grant, error) {
 		return g, punch.InvalidField("teams", "must each have 1 to %d bytes of UTF-8 without control characters", maxTeam)
 	case slices.ContainsFunc(a.Sites, func(site string) bool { return !punch.ValidSource(site) }):
 		return g, punch.InvalidField("sites", punch.NameRule)
-	case !s.limited() && (a.Teams != nil || a.Sites != nil): // an empty choice must not give the whole company
+	case !s.Limited() && (a.Teams != nil || a.Sites != nil): // an empty choice must not give the whole company
 		return g, punch.InvalidField("teams", "or sites must name at least one; leave both out for a manager of the whole company")
 	case len(s.Teams)+len(s.Sites) > maxManaged || len(g.Team) > maxManagedText:
 		return g, punch.InvalidField("teams", "and sites must together be at most %d, with at most %d bytes", maxManaged, maxManagedText)

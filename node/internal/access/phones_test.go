@@ -8,8 +8,8 @@ import (
 )
 
 func TestWhosePhoneASiteManagerReplaces(t *testing.T) {
-	limit := Selection{Teams: []string{"bar"}, Sites: []string{"soho"}}
-	lea := Caller(auth.Identity{Subject: "lea", Role: auth.Manager, Team: limit.String(), Sponsor: "mia"})
+	limit := board.Selection{Teams: []string{"bar"}, Sites: []string{"soho"}}
+	lea := Caller(auth.Identity{Subject: "lea", Role: auth.Manager, Team: formatLimit(limit), Sponsor: "mia"})
 	clerk := Caller(lea.WithRoles(auth.Payroll))
 	if !lea.ManagesSome() || !clerk.ManagesSome() || manager.ManagesSome() || employee.ManagesSome() {
 		t.Fatal("ManagesSome must hold exactly for managers with a limit")

@@ -43,7 +43,7 @@ func (a Actor) LateSender(employee string) punch.Sender {
 	sender := a.Sender(employee)
 	if sender.Role == string(auth.Manager) && !a.Is(employee) {
 		limited := a.Reach(auth.MakeCorrection) != auth.Company
-		sender.Subject = bearer.LateSender(sender.Subject, a.Person(), limited, Select(a.Team).Teams)
+		sender.Subject = bearer.LateSender(sender.Subject, a.Person(), limited, a.Limit().Teams)
 	}
 	return sender
 }

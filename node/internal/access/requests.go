@@ -73,7 +73,7 @@ func (a Actor) CheckEmployee(action auth.Action, employee string, member func() 
 		return errOnlyOwn()
 	}
 	m, err := member()
-	if err == nil && !Select(a.Team).Covers(m) {
+	if err == nil && !a.Limit().Covers(m) {
 		err = forbid("employee", "this token is for the employees of other teams or sites")
 	}
 	return err
@@ -94,16 +94,15 @@ func (a Actor) Narrow(action auth.Action, asked string) (employee string, err er
 }
 
 // Selects returns the teams and sites to which a list must be limited, with the filters that the actor has asked for.
-func (a Actor) Selects(action auth.Action, team, site string) (s Selection, err error) {
+func (a Actor) Selects(action auth.Action, team, site string) (board.Selection, error) {
+	var limit board.Selection
 	if a.OnlyForTeam(action) {
-		s = Select(a.Team)
+		limit = a.Limit()
+		if team != "" && len(limit.Sites) == 0 && !slices.Contains(limit.Teams, team) {
+			return limit, forbid("team", "this token is for the employees of the team "+limit.Names())
+		}
 	}
-	s.Team = team
-	s.Site = site
-	if team != "" && a.OnlyForTeam(action) && len(s.Sites) == 0 && !slices.Contains(s.Teams, team) {
-		err = forbid("team", "this token is for the employees of the team "+s.Names())
-	}
-	return s, err
+	return limit.Filtered(team, site), nil
 }
 
 // NarrowHistory limits a query to what the actor may read. If ofEmployee is true, the query's employee must also pass

@@ -44,7 +44,7 @@ func NewAllowed(by access.Actor, readWith auth.Action, employees []string) (_ *A
 	if !by.ManagesSome() {
 		return a, nil
 	}
-	managed := access.Select(by.Team).Insider()
+	managed := by.Limit().Insider()
 	for _, id := range employees {
 		if by.OnlyForTeam(readWith) && id != by.Employee {
 			a.Members[id] = managed

@@ -240,7 +240,7 @@ func (d *decision) checkReach(employees ...string) error {
 	for _, id := range employees {
 		switch _, rostered := d.stored.People[id]; {
 		case !d.By.Reaches(d.action, id, d.member(id)):
-			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, access.Select(d.By.Team).Names())
+			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, d.By.Limit().Names())
 		case !rostered:
 			return punch.Errorf(punch.NotFound, "there is no employee %s", id)
 		}

@@ -25,12 +25,12 @@ type Roles struct {
 
 func (r Roles) needs() (Needs, error) {
 	return Needs{
-		People: []string{r.Employee}, RolesOf: r.Employee, Maker: r.Maker, WithoutSettings: len(access.Select(r.Grant.Team).Sites) == 0,
+		People: []string{r.Employee}, RolesOf: r.Employee, Maker: r.Maker, WithoutSettings: len(r.Grant.Limit().Sites) == 0,
 	}, r.Grant.Validate()
 }
 
 func (r Roles) decide(d *decision) error {
-	if err := d.checkSites(access.Select(r.Grant.Team).Sites); err != nil {
+	if err := d.checkSites(r.Grant.Limit().Sites); err != nil {
 		return err
 	}
 	if d.stored.MakerRevoked {
@@ -46,7 +46,8 @@ func (r Roles) decide(d *decision) error {
 
 	// A client that knows only the member team cannot see that a manager is limited to several teams or to sites, so it
 	// would lift that limit by writing back what it has read. Lifting the limit therefore requires If-Match.
-	liftsLimit := access.Several(old.Team) && r.Grant.Team == "" && r.Grant.Has(auth.Manager) && !r.Grant.Has(auth.Owner)
+	shown := old.Assignment()
+	liftsLimit := len(shown.Teams)+len(shown.Sites) > 0 && r.Grant.Team == "" && r.Grant.Has(auth.Manager) && !r.Grant.Has(auth.Owner)
 	if liftsLimit && d.IfMatch == "" {
 		return refuse(punch.Conflict, "teams", "this manager has teams or sites; send them again, or send If-Match to give the manager the whole company")
 	}

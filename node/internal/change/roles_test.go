@@ -11,9 +11,9 @@ import (
 )
 
 func TestWhoGivesWhichRoles(t *testing.T) {
-	twoTeams := access.Parse("manager", access.Selection{Teams: []string{"bar", "kitchen"}}.String())
+	twoTeams := access.Parse("manager", "\x1ftbar\x1ftkitchen")
 	atSite := func(site string) access.Grant {
-		return access.Parse("manager", access.Selection{Sites: []string{site}}.String())
+		return access.Parse("manager", "\x1fs"+site)
 	}
 	employee, manager, owner := access.Parse("", ""), access.Parse("manager", ""), access.Parse("owner", "")
 	leaves := func(f *Facts) {

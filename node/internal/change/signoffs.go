@@ -3,7 +3,6 @@ package change
 import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
@@ -51,7 +50,7 @@ func (p RunPeople) needs() (Needs, error) {
 func (p RunPeople) check(d *decision) error {
 	for _, id := range p.Employees {
 		if !d.By.Reaches(auth.DecideRequest, id, d.member(id)) {
-			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, access.Select(d.By.Team).Names())
+			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, d.By.Limit().Names())
 		}
 	}
 	for _, id := range p.Employees {

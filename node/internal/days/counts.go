@@ -85,8 +85,8 @@ func (c *CountCache) Close() {
 }
 
 type countKey struct {
-	company, team string
-	date          attendance.Date
+	company, among string
+	date           attendance.Date
 }
 
 // countEntry holds the latest aggregate of a board.
@@ -134,7 +134,7 @@ func (c *CountCache) Counts(ctx context.Context, home string, q board.Query, loo
 	if c.deps.Degraded() {
 		keep = max(keep, keepDegraded)
 	}
-	e := c.entry(countKey{q.Company, q.Team, q.Date})
+	e := c.entry(countKey{q.Company, q.Among.CacheKey(), q.Date})
 	if n := e.latest.Load(); !look.Fresh && n.usable(keep) {
 		return n.result()
 	}

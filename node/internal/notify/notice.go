@@ -165,7 +165,7 @@ func managersAmong(people map[string]*Contact) []*Contact {
 
 // manages reports whether p may see the attendance of another person.
 func (p *Contact) manages(other *Contact) bool {
-	return p.ID != other.ID && p.Grant.Has(auth.Manager) && (p.Grant.Team == "" || access.Select(p.Grant.Team).Covers(other.Member))
+	return p.ID != other.ID && p.Grant.Has(auth.Manager) && (p.Grant.Team == "" || p.Grant.Limit().Covers(other.Member))
 }
 
 // gap describes the punch that a notice about a day reports as missing. due is the time from which it should be

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -71,7 +72,7 @@ func OpenBefore(date attendance.Date, closed []ledger.Dates) (open []ledger.Date
 // Query selects a page of accounts, in the order of their employees' ids.
 type Query struct {
 	Company string
-	Team    string   // empty for all teams
+	Among   board.Selection
 	Only    []string // nil for all employees
 	After   string
 	Limit   int

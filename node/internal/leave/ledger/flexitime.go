@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 )
 
 // FlexitimeBalance is an employee's flexitime account at the end of a date.
@@ -30,7 +31,7 @@ type FlexitimeBalance struct {
 type FlexitimeQuery struct {
 	Company string
 	Date    attendance.Date
-	Team    string   // empty for all teams
+	Among   board.Selection
 	Only    []string // nil for all employees
 	After   string
 	Limit   int

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 
@@ -33,10 +34,10 @@ func FuzzAnAssignmentCoversExactlyItsPeople(f *testing.F) {
 }
 
 func TestOnlyNarrowingEndsAManagersTokens(t *testing.T) {
-	grant := func(s Selection) Grant { return Grant{[]auth.Role{auth.Manager}, s.String()} }
+	grant := func(s board.Selection) Grant { return Grant{[]auth.Role{auth.Manager}, formatLimit(s)} }
 	widening := []Grant{
-		grant(Selection{Teams: []string{"bar"}}), grant(Selection{Teams: []string{"bar", "kitchen"}}),
-		grant(Selection{Teams: []string{"kitchen", "bar"}, Sites: []string{"soho"}}), grant(Selection{}),
+		grant(board.Selection{Teams: []string{"bar"}}), grant(board.Selection{Teams: []string{"bar", "kitchen"}}),
+		grant(board.Selection{Teams: []string{"kitchen", "bar"}, Sites: []string{"soho"}}), grant(board.Selection{}),
 	}
 	for i, old := range widening {
 		for j, next := range widening {
@@ -48,8 +49,24 @@ func TestOnlyNarrowingEndsAManagersTokens(t *testing.T) {
 }
 
 func TestALimitOfALaterReleaseMatchesNobody(t *testing.T) {
-	s := Select(unit + "xbar")
-	if s.Covers(board.Member{Team: "bar"}) || !Select(s.String()).limited() {
+	s := parseLimit(unit + "xbar")
+	if s.Covers(board.Member{Team: "bar"}) || !parseLimit(formatLimit(s)).Limited() {
 		t.Errorf("got %+v, want a limit without people", s)
+	}
+}
+
+func TestTheStoredFormOfALimit(t *testing.T) {
+	for text, limit := range map[string]board.Selection{
+		"":                           {},
+		"bar":                        {Teams: []string{"bar"}},
+		"\x1fssoho":                  {Sites: []string{"soho"}},
+		"\x1ftbar\x1ftshop\x1fssoho": {Teams: []string{"bar", "shop"}, Sites: []string{"soho"}},
+	} {
+		if got := formatLimit(limit); got != text {
+			t.Errorf("%+v is stored as %q, want %q", limit, got, text)
+		}
+		if got := parseLimit(text); !reflect.DeepEqual(got, limit) {
+			t.Errorf("%q is read as %+v, want %+v", text, got, limit)
+		}
 	}
 }
