@@ -426,7 +426,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		Recorder: n.dispatch, Full: n.dispatch.Full, Reader: reads, Imports: n.db, Contacts: n.sources, ResendSince: n.db.ResendSince,
 		Store: n.db, Homes: homesWithStates{reads, n.directory}, Corrected: n.corrected(), Settle: n.folder.Settle, Feed: n.feed, Sealer: n.sealer,
 		Auth: n.verifier, Leavers: n.startLeavers(ctx, reads), Providers: n.providers, SignIn: n.signIn, Pages: pages,
-		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, Arrival: listener.Arrival,
+		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, CallerLeft: listener.CallerLeft,
 		Cluster: n.cluster, Forwarder: n.forwarder, Withholds: n.placement.Withholds,
 		Ready: n.monitor.Ready, Draining: n.monitor.Leaving, ClockWrong: func() bool { return n.monitor.Has(health.WrongClock) },
 		Clock: n.clock, Log: n.log, Tracer: n.telemetry.TracerProvider, Meter: n.telemetry.MeterProvider,

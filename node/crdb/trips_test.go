@@ -171,7 +171,7 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	directory, err := region.NewDirectory(region.DefaultDirectoryConfig(), region.DirectoryDeps{Source: s.DB})
 	a.check(err)
 	s.tb.Cleanup(directory.Close)
-	reads, never := dispatch.Reads{Directory: directory, Store: db}, func() bool { return false }
+	reads := dispatch.Reads{Directory: directory, Store: db}
 	changes, err := feed.New(feed.DefaultConfig(), feed.Deps{Store: db, AtHome: reads.AtHome, Log: deps.Log, Meter: deps.Meter})
 	a.check(err)
 	s.tb.Cleanup(changes.Close)

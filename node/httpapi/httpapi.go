@@ -18,7 +18,6 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
@@ -115,8 +114,8 @@ type Deps struct {
 	ResendSince func() string
 	// Swamped reports whether a refusal for overload should close its connection.
 	Swamped func() bool
-	// Arrival reports whether the caller of a request has already disconnected.
-	Arrival func(ctx context.Context) admission.Arrival
+	// CallerLeft reports whether the caller of a request has already disconnected.
+	CallerLeft func(ctx context.Context) bool
 	// Full reports whether a punch of a company would wait too long for its write. The API asks before it begins any work
 	// for the punch.
 	Full    func(company string) (home region.Name, full bool)

@@ -45,9 +45,7 @@ const noticeableWait = 100 * time.Millisecond
 // under overload such requests would otherwise use up the whole node.
 func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *http.Request) bool {
 	start := time.Now()
-	if a.arrival(metrics, r).Admitted {
-		return true
-	}
+	a.dropIfLeft(metrics, r)
 	wait, ok := a.ask(rt, r)
 	if !ok {
 		if a.deps.Swamped() {
@@ -56,20 +54,17 @@ func (a *API) enter(rt *route, metrics *routeMetrics, w http.ResponseWriter, r *
 		a.refuseAtDoor(&a.full, wait, metrics, w, r, start)
 	} else if time.Since(start) > noticeableWait {
 		// The request has waited in the gate's queue, so check again whether its caller is still connected.
-		a.arrival(metrics, r)
+		a.dropIfLeft(metrics, r)
 	}
 	return ok
 }
 
-// arrival returns the state of the request's connection. If the caller has disconnected, it aborts the handler by
-// panicking.
-func (a *API) arrival(metrics *routeMetrics, r *http.Request) (arrival admission.Arrival) {
-	arrival = a.deps.Arrival(r.Context())
-	if arrival.Left {
+// dropIfLeft aborts the handler by panicking if the caller has disconnected.
+func (a *API) dropIfLeft(metrics *routeMetrics, r *http.Request) {
+	if a.deps.CallerLeft(r.Context()) {
 		metrics.record(r.Context(), r, outcomeGone, 0, 0)
 		panic(http.ErrAbortHandler) // net/http closes the connection without responding or logging
 	}
-	return arrival
 }
 
 // ask waits for the turn of a request.

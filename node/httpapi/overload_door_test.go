@@ -108,7 +108,7 @@ func TestARefusalKeepsItsConnection(t *testing.T) {
 func TestACallerThatHasLeftCostsNoWork(t *testing.T) {
 	gate := &fullGate{}
 	h := newHarness(t, func(_ *Config, deps *Deps) {
-		deps.Gate, deps.Arrival = gate, func(context.Context) admission.Arrival { return admission.Arrival{Left: true} }
+		deps.Gate, deps.CallerLeft = gate, func(context.Context) bool { return true }
 	})
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, h.url+"/v1/punches", strings.NewReader(`{"kind":"in"}`))
 	if err != nil {

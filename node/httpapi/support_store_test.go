@@ -170,7 +170,7 @@ func (s *shop) plugIn(_ *Config, d *Deps) {
 	d.Feed = feedOf{s}
 	var err error
 	d.SignIn, err = signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
-		signin.Deps{Database: s.store, Mixed: func() bool { return false }, Log: d.Log})
+		signin.Deps{Database: s.store, Log: d.Log})
 	s.must(err)
 	d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
 		return timesheet.Settled{Done: true}

@@ -172,7 +172,7 @@ func (h *harness) start(tb testing.TB, changes []func(*Config, *Deps)) {
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Pages: idle{}, Contacts: &h.contacts,
 		ResendSince: func() string { return "" },
 		Swamped:     func() bool { return false },
-		Arrival:     func(context.Context) admission.Arrival { return admission.Arrival{} },
+		CallerLeft:  func(context.Context) bool { return false },
 		Full:        func(string) (region.Name, bool) { return "", false },
 		Withholds:   func(region.Name, string) bool { return false },
 		Ready:       func() bool { return !h.away.Load() },

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"net"
 	"net/http"
-
-	"github.com/punchclock/punchclock/node/admission"
 )
 
 // listen wraps plain in a listener that applies the connection limits, and returns it with the function that serves it. If
@@ -82,8 +80,8 @@ func withArrival(ctx context.Context, conn net.Conn) context.Context {
 	return context.WithValue(ctx, arrivalKey{}, socketOf(conn))
 }
 
-// Arrival reports the state of a request's connection. A handler calls it before it begins its work.
-func Arrival(ctx context.Context) admission.Arrival {
+// CallerLeft reports whether the caller of a request has closed its connection. A handler asks before it begins its work.
+func CallerLeft(ctx context.Context) bool {
 	from, _ := ctx.Value(arrivalKey{}).(*socket)
-	return admission.Arrival{Left: from.left()}
+	return from.left()
 }

@@ -33,7 +33,7 @@ func Deps() httpapi.Deps {
 		Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster),
 		Corrected:   func(region.Name, string, *timesheet.Entry) {},
 		ResendSince: func() string { return "" },
-		Arrival:     func(context.Context) admission.Arrival { return admission.Arrival{} },
+		CallerLeft:  func(context.Context) bool { return false },
 		Full:        func(string) (region.Name, bool) { return "", false },
 		Withholds:   func(region.Name, string) bool { return false },
 		Ready:       func() bool { return true },
