@@ -9,7 +9,7 @@ import (
 
 // watch finds the webhooks of one kind that may have work, without reading the idle ones. A round reads the webhooks of three
 // groups of companies: those with news in the last minutes, those that had a backlog in the previous round, and a few more
-// in turn. News are only a hint, which an older release does not give. The turns therefore reach every webhook, at a cost
+// in turn. News are only a hint. The turns therefore reach every webhook, at a cost
 // for each round that does not depend on their number.
 type watch[W any] struct {
 	sender *Sender

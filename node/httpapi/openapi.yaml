@@ -468,7 +468,7 @@ paths:
       parameters:
         - name: all
           in: query
-          description: 1 also lists the presets with values that release 0.5 does not know, such as `china`.
+          description: 1 also lists the presets with overtime by kind of day, such as `china`.
           schema: {type: integer, enum: [1]}
       responses:
         "200":
@@ -4967,7 +4967,7 @@ components:
         preset: {type: string, description: "Replaces breaks, the deduction of lunches, overtime and limits by those of a preset."}
         rates_by_calendar:
           type: boolean
-          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too. Nodes of 0.6 can read neither.
+          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too.
         approve_overtime: {type: boolean, description: "Turns the setting `outside_shift` on with the usual options, or off."}
         country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
@@ -4994,7 +4994,7 @@ components:
           type: boolean
           description: |
             For China, stores swapped rest days and substitute days with their own parts. That is the default. With `false`
-            they are paid as holidays, which is needed while nodes of 0.5 run.
+            they are paid as holidays.
     AddedHolidays:
       type: object
       required: [calendar, added]
@@ -5263,7 +5263,6 @@ components:
           type: string
           description: >-
             The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
-            Nodes of 0.6 refuse the member.
     Corrections:
       type: object
       required: [corrections, more]
@@ -6417,7 +6416,7 @@ components:
           nullable: true
           description: |
             The job that begins with the punch. During a session, an `in` with another job switches to it. An unknown job
-            is stored, and marks the day. Like `place`, it does not make another punch, and a node of 0.3 answers `unknown_field`.
+            is stored, and marks the day. Like `place`, it does not make another punch.
           pattern: "^[A-Za-z0-9._-]{0,64}$"
         place:
           type: object

@@ -14,7 +14,7 @@ import (
 // SlotIDs are the ids under which absences without an id of their own are stored. An employee needs up to four on one
 // date, because the date can have either a full day or one absence of each other part.
 //
-// Earlier releases store an absence of any part under the empty id. A slot therefore does not imply a part, and an
+// Earlier releases stored an absence of any part under the empty id. A slot therefore does not imply a part, and an
 // imported entry is compared with the contents of all slots. An entry cannot name the ids that consist of spaces, because
 // imports trim their fields.
 var SlotIDs = [4]string{"", " ", "  ", "   "}

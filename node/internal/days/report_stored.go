@@ -15,7 +15,7 @@ type StoredFigures struct {
 
 const arrivalShift = 16
 
-// AttendedNoShow are the flags that release 0.6 stores for a missed shift beside other work. A reader must use the document instead.
+// AttendedNoShow are the flags that release 0.6 stored for a missed shift beside other work. A reader must use the document instead.
 const AttendedNoShow = 1<<1 | 1<<5
 
 // counts lists the figures that are 0 or 1 for a day. Stored flags depend on the order and the meaning of these, and on the bins

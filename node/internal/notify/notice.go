@@ -76,7 +76,7 @@ type Notice struct {
 func (n *Notice) Key() string { return string(n.Kind) + "/" + n.Ref }
 
 // topic returns the key of the notice's heading in texts. A dispute has its own heading but no Kind of its own, because
-// older releases store it under the kind of a correction too.
+// older releases stored it under the kind of a correction too.
 func (n *Notice) topic() string {
 	if n.Dispute {
 		return string(n.Kind) + "/dispute"

@@ -49,7 +49,7 @@ func Refused() error {
 	return punch.Errorf(punch.NotFound, "this code or passkey is wrong, already used or expired; ask for a new one")
 }
 
-// Ticket is a one-time code, and whom it signs in. The API calls it an offer, and so do two released methods of Store.
+// Ticket is a one-time code, and whom it signs in. The API calls it an offer.
 type Ticket struct {
 	Code        string      `json:"code"`
 	Company     string      `json:"company"`

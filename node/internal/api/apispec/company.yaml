@@ -74,7 +74,7 @@ paths:
       parameters:
         - name: all
           in: query
-          description: 1 also lists the presets with values that release 0.5 does not know, such as `china`.
+          description: 1 also lists the presets with overtime by kind of day, such as `china`.
           schema: {type: integer, enum: [1]}
       responses:
         "200":
@@ -309,7 +309,7 @@ components:
         preset: {type: string, description: "Replaces breaks, the deduction of lunches, overtime and limits by those of a preset."}
         rates_by_calendar:
           type: boolean
-          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too. Nodes of 0.6 can read neither.
+          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too.
         approve_overtime: {type: boolean, description: "Turns the setting `outside_shift` on with the usual options, or off."}
         country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
@@ -336,7 +336,7 @@ components:
           type: boolean
           description: |
             For China, stores swapped rest days and substitute days with their own parts. That is the default. With `false`
-            they are paid as holidays, which is needed while nodes of 0.5 run.
+            they are paid as holidays.
     AddedHolidays:
       type: object
       required: [calendar, added]

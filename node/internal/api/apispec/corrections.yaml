@@ -224,7 +224,6 @@ components:
           type: string
           description: >-
             The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
-            Nodes of 0.6 refuse the member.
     Corrections:
       type: object
       required: [corrections, more]

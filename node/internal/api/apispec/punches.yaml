@@ -317,7 +317,7 @@ components:
           nullable: true
           description: |
             The job that begins with the punch. During a session, an `in` with another job switches to it. An unknown job
-            is stored, and marks the day. Like `place`, it does not make another punch, and a node of 0.3 answers `unknown_field`.
+            is stored, and marks the day. Like `place`, it does not make another punch.
           pattern: "^[A-Za-z0-9._-]{0,64}$"
         place:
           type: object

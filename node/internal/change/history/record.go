@@ -71,7 +71,7 @@ type Record struct {
 // Listing says where the history shows an audit entry.
 type Listing string
 
-// The listings. Release 0.3 writes only Listed entries.
+// The listings. Release 0.3 wrote only Listed entries.
 const (
 	Listed  Listing = ""
 	Summary Listing = "summary" // shown in place of the Detail entries of its transaction

@@ -36,7 +36,7 @@ type Reviews struct {
 	Wait Wait
 	// Latest is the database's latest restore, or zero if the company is newer.
 	Latest time.Time
-	// Done is the restore after which the company as a whole counts as reviewed. Release 0.6 stores it at the first
+	// Done is the restore after which the company as a whole counts as reviewed. Release 0.6 stored it at the first
 	// confirmation, so it says nothing about the owners while there is a Wait.
 	Done   time.Time
 	Owners []Owner
