@@ -22,8 +22,9 @@ func storeBankedOvertime(s *site) func() {
 	s.call(c.token, "POST", "/v1/shifts?rebuild=1", fmt.Sprintf(`{"changes":[
 		{"employee":"bo","date":%q,"shift":{"start":"08:00","end":"14:00"}},
 		{"employee":"bo","date":%q,"shift":{"start":"08:00","end":"12:00"}},
-		{"employee":"bo","date":%q,"shift":{"start":"08:00","end":"12:00","instead_of":%q}}]}`,
-		date(first), date(requestedDay), date(pairedDay), date(last)))
+		{"employee":"bo","date":%q,"shift":{"start":"08:00","end":"12:00"}}]}`, date(first), date(requestedDay), date(last)))
+	s.call(c.token, "POST", "/v1/shifts?rebuild=1", fmt.Sprintf(
+		`{"changes":[{"employee":"bo","date":%q,"shift":{"start":"08:00","end":"12:00","instead_of":%q}}]}`, date(pairedDay), date(last)))
 	c.punch("bo", first, 8, 14)
 	c.punch("bo", requestedDay, 8, 14)
 	s.call(c.token, "POST", "/v1/corrections", fmt.Sprintf(

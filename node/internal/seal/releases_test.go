@@ -14,16 +14,16 @@ import (
 // fold, format or zone table fails here, the verifier must keep the old one as well.
 //
 // Each release's own executable has sealed those in its folder of testdata, during the tests of `make compat`. For release
-// 0.6, whose commit is 92e1c07, the commands were:
+// 0.7, whose commit is c695069, the commands were:
 //
 //	export PUNCHCLOCK_LAB_RELEASES=$PWD/.cache/releases
-//	go test ./node/internal/compat -run 'TestReleasesData/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
-//	go test ./node/web/e2e -run 'TestReleases/^92e1c07$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.6
+//	go test ./node/internal/compat -run 'TestReleasesData/^c695069$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.7
+//	go test ./node/web/e2e -run 'TestReleases/^c695069$' -seal-fixtures=$PWD/node/internal/seal/testdata/0.7
 //
 // The first test writes period.json as the release's node has served it, and since 0.5 also rules.json, a period with
-// approved time, standby and unpaid leave. Since 0.6 it writes office.json too, a period with the rules of version 4. The
-// second writes phone.json, the copy that the release's page has kept in a browser, as that page offers it for download. Each
-// has its public key beside it.
+// approved time, standby and unpaid leave. Since 0.6 it writes office.json too, a period with the rules of version 4, and
+// since 0.7 banked.json, with those of version 5. The second writes phone.json, the copy that the release's page has kept in a
+// browser, as that page offers it for download. Each has its public key beside it.
 var releasedFiles = []struct {
 	name    string
 	entries []string
@@ -38,6 +38,12 @@ var releasedFiles = []struct {
 	{"0.6/rules", rulesOf05},
 	// Wei has worked four hours in a start window, six on a trip, six less the usual lunch, and one on a holiday.
 	{"0.6/office", []string{"statement of Li Na: 2h0m0s", "statement of Wei Zhang: 16h0m0s", "closing by mia"}},
+	{"0.7/period", slices.Concat(closingOf05, []string{"reopening by mia"}, closingOf05, []string{"amendment of Erik Ström: 6h0m0s"})},
+	{"0.7/phone", []string{"statement of Cléo Marsh: 8h0m0s"}},
+	{"0.7/rules", rulesOf05},
+	{"0.7/office", []string{"statement of Li Na: 2h0m0s", "statement of Wei Zhang: 16h0m0s", "closing by mia"}},
+	// Bo has worked a shift of six hours, and one of four with two more hours, of which only one was requested.
+	{"0.7/banked", []string{"statement of Bo Lind: 11h0m0s, unapproved 1h0m0s", "closing by mia"}},
 }
 
 var rulesOf05 = []string{
