@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -149,7 +150,7 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 	f.want(201, f.link(auth.Kiosk, "door"), "POST /v1/punches", clockIn("lea", "door", now))
 	f.want(200, f.link(auth.Employee, "anna"), "GET /v1/me", nil)
 
-	if _, err := f.w.store.EraseEmployee(longtest.Context(t), f.id, "lea", "request"); err != nil {
+	if _, err := f.w.store.EraseEmployee(longtest.Context(t), access.Operator("test"), f.id, "lea", "request"); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitSignedOut(phone, desk)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/traceview"
@@ -208,7 +209,7 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 func (w *world) company(t *testing.T, home string) string {
 	t.Helper()
 	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	out, err := w.store.CreateCompanies(longtest.Context(t), []crdb.Company{c})
+	out, err := w.store.CreateCompanies(longtest.Context(t), access.Operator("test"), []crdb.Company{c})
 	if err != nil || out[0] != nil {
 		t.Fatalf("create company: %v, %v", err, out)
 	}

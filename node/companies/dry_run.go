@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,7 +23,7 @@ func (s dryStore) ListCompanies(ctx context.Context, after string, limit int) ([
 	return page, err
 }
 
-func (s dryStore) CreateCompanies(_ context.Context, list []crdb.Company) ([]error, error) {
+func (s dryStore) CreateCompanies(_ context.Context, _ access.Actor, list []crdb.Company) ([]error, error) {
 	outcomes := make([]error, len(list))
 	for i, c := range list {
 		if is, ok := s.listed[c.ID]; ok && (is.Name != c.Name || is.HomeRegion != c.HomeRegion || is.TimeZone != c.TimeZone) {

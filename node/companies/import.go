@@ -11,13 +11,14 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 )
 
 // Store is the database of companies.
 type Store interface {
-	CreateCompanies(ctx context.Context, list []crdb.Company) ([]error, error)
+	CreateCompanies(ctx context.Context, by access.Actor, list []crdb.Company) ([]error, error)
 	ListCompanies(ctx context.Context, after string, limit int) ([]crdb.Company, error)
 }
 
@@ -41,7 +42,8 @@ const (
 // Deps is what an import works with.
 type Deps struct {
 	Store   Store
-	Regions []string // the regions of the database
+	By      access.Actor // whom the audit log names
+	Regions []string     // the regions of the database
 	// Progress is called with the number of bytes that have been read. It may be nil.
 	Progress func(bytes int64)
 	// Options supply what cannot be told from the file itself.
@@ -190,7 +192,7 @@ func (in *importer) flush(ctx context.Context) error {
 	for i, b := range in.batch {
 		list[i] = b.company
 	}
-	outcomes, err := in.deps.Store.CreateCompanies(ctx, list)
+	outcomes, err := in.deps.Store.CreateCompanies(ctx, in.deps.By, list)
 	if err != nil {
 		return fmt.Errorf("lines %d to %d may be imported or not, later lines are not; import the file again: %w",
 			in.batch[0].line, in.batch[len(in.batch)-1].line, err)

@@ -13,6 +13,7 @@ import (
 	utf "golang.org/x/text/encoding/unicode"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 )
@@ -24,7 +25,7 @@ type memory struct {
 	fail  error
 }
 
-func (m *memory) CreateCompanies(_ context.Context, list []crdb.Company) ([]error, error) {
+func (m *memory) CreateCompanies(_ context.Context, _ access.Actor, list []crdb.Company) ([]error, error) {
 	m.calls++
 	if m.fail != nil {
 		return nil, m.fail

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
@@ -151,8 +152,8 @@ func (l *credentialLoader) find(id string) *credential.Credential {
 
 // presentedSession runs the queued statements, and returns the session of the request's caller, or nil if the caller has
 // another kind of token. It refuses a session that has ended, which nodes accept until their next poll.
-func (v *companyView) presentedSession(ctx context.Context) (*credential.Credential, error) {
-	token := credential.PresentedIn(ctx).Token
+func (v *companyView) presentedSession(ctx context.Context, by access.Actor) (*credential.Credential, error) {
+	token := by.Session
 	if token == "" {
 		return nil, v.tx.Flush(ctx)
 	}

@@ -59,7 +59,7 @@ func TestDemotionLeavesPlainEmployees(t *testing.T) {
 			{Role: "manager", Subject: "deputy", Maker: "max", Sponsor: "max"}, {Role: "kiosk", Subject: "door", Maker: "max", Sponsor: "max"},
 		} {
 			made.Company, made.CodeEnds, made.Ends = company, ends, ends
-			check(s.AddCode(s.ctx, company+made.Subject, made))
+			check(s.AddCode(s.ctx, anOperator, company+made.Subject, made))
 			_, err = s.BeginSession(s.ctx, company+made.Subject, company+made.Subject)
 			check(err)
 		}

@@ -22,11 +22,6 @@ const auditInvitationsSQL = `INSERT INTO audit (crdb_region, company_id, done_at
 		'{"role":"employee","roles":"' || u.roles || '"}', CASE WHEN u.subject = $8::text THEN '` + ownEntry + `' ELSE $8::text END
 	FROM unnest($6::text[], $7::text[]) AS u (subject, roles)`
 
-// Invite makes a sign-in code for each person. If one of them is not on the roster, it makes none.
-func (db *DB) Invite(ctx context.Context, in access.Invite) (list []access.Invitation, err error) {
-	return db.InviteAs(ctx, operator(ctx), in)
-}
-
 // InviteAs is Invite with the rights of an actor.
 func (db *DB) InviteAs(ctx context.Context, by access.Actor, in access.Invite) (list []access.Invitation, err error) {
 	return db.invite(ctx, by, in, delivery{})
@@ -81,7 +76,7 @@ func (db *DB) invite(ctx context.Context, by access.Actor, in access.Invite, via
 		added, err := v.tx.Exec(ctx, `INSERT INTO sessions (code, subject, roles, team, role, company_id, code_ends_at, ends_at, maker, sponsor, by_address, proof)
 			SELECT u.code, u.subject, u.roles, u.team, 'employee', $5::text, $6::timestamptz, $7::timestamptz, $8::text, $9::text, $10::bool, $11::text
 			FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS u (code, subject, roles, team) ON CONFLICT (code) DO NOTHING`,
-			digests, in.Employees, roles, teams, in.Company, in.CodeEnds, in.Ends, in.Maker, in.Sponsor, via.byMail, string(credential.PresentedIn(ctx).Proof))
+			digests, in.Employees, roles, teams, in.Company, in.CodeEnds, in.Ends, in.Maker, in.Sponsor, via.byMail, string(credential.ProofOf(by)))
 		if err != nil || added.RowsAffected() == 0 {
 			return err
 		}
@@ -113,9 +108,4 @@ func (db *DB) devices(ctx context.Context, where string, args ...any) (list []ac
 		return err
 	})
 	return list, err
-}
-
-// SignOutDevices revokes a person in some roles, except for the session whose token has the digest keep.
-func (db *DB) SignOutDevices(ctx context.Context, company, subject string, roles []string, keep string) (int, error) {
-	return db.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles, Keep: &keep})
 }

@@ -35,7 +35,7 @@ func (db *DB) changeKeys(ctx context.Context, by access.Actor, do func(context.C
 // AddKey implements credential.Store.
 func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Credential) (listed credential.Listed, err error) {
 	key.Maker, key.Sponsor = by.Maker()
-	key.Proof = credential.PresentedIn(ctx).Proof
+	key.Proof = credential.ProofOf(by)
 	err = db.changeKeys(ctx, by, func(ctx context.Context, l *credentialLoader) error {
 		key.MadeAt = punch.Microseconds(l.Now)
 		listed = l.Describe(key)
@@ -50,7 +50,7 @@ func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Crede
 			VALUES ($1, $1, $2, $3, $4, $5, $6, $6, $7, $8, $9, $10)`,
 			key.Digest, by.Company, key.Role, apikey.SubjectPrefix+key.Label, key.Roles, key.MadeAt, cmp.Or(key.Ends, endlessKey),
 			key.Maker, key.Sponsor, string(key.Proof))
-		return l.v.auditKey(ctx, key, "made")
+		return l.v.auditKey(ctx, by, key, "made")
 	})
 	return listed, err
 }
@@ -67,11 +67,11 @@ func (db *DB) KeepKey(ctx context.Context, by access.Actor, id string) error {
 			return nil
 		}
 		l.v.tx.Queue(`UPDATE sessions SET sponsor = $2 WHERE code = $1`, key.Digest, keeper)
-		return l.v.auditKey(ctx, key, "kept")
+		return l.v.auditKey(ctx, by, key, "kept")
 	})
 }
 
-func (v *companyView) auditKey(ctx context.Context, key *credential.Credential, what string) error {
+func (v *companyView) auditKey(ctx context.Context, by access.Actor, key *credential.Credential, what string) error {
 	document, err := json.Marshal(struct {
 		State  string   `json:"key_state"`
 		Scopes []string `json:"scopes"`
@@ -79,7 +79,7 @@ func (v *companyView) auditKey(ctx context.Context, key *credential.Credential, 
 	if err != nil {
 		return err
 	}
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: "api_key", subject: key.Label, document: string(document)})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "api_key", subject: key.Label, document: string(document)})
 }
 
 // KeysUsed implements auth.SessionStore. It leaves changed_at alone, because no node needs to learn of a use.

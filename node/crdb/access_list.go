@@ -78,7 +78,7 @@ func subjectsAfter(ctx context.Context, v *companyView, after string) ([]string,
 // a session that has just ended, which could otherwise make a key before the nodes learn of that.
 func (l *credentialLoader) loadForOwner(ctx context.Context, by access.Actor) error {
 	l.queuePeople(by.Person())
-	if _, err := l.v.presentedSession(ctx); err != nil {
+	if _, err := l.v.presentedSession(ctx, by); err != nil {
 		return err
 	}
 	return l.CheckOwner(by)
@@ -108,18 +108,18 @@ func (db *DB) EndCredential(ctx context.Context, by access.Actor, id string) err
 		switch c.Kind {
 		case credential.Key:
 			v.endCodes([]string{c.Digest})
-			return v.auditKey(ctx, c, "ended")
+			return v.auditKey(ctx, by, c, "ended")
 		case credential.Inspection:
-			return v.editInspections(ctx, &links, func(all *inspection.Links) (inspection.Use, error) { return all.End(c.Digest) })
+			return v.editInspections(ctx, by, &links, func(all *inspection.Links) (inspection.Use, error) { return all.End(c.Digest) })
 		case credential.Calendar:
-			return v.putEmployeeDocument(ctx, subject, calendarDocument, calendarLink{})
+			return v.putEmployeeDocument(ctx, by, subject, calendarDocument, calendarLink{})
 		case credential.Passkey, credential.Recovery:
-			if err := auditCredential(ctx, v, subject, endedSession, string(c.Kind)); err != nil {
+			if err := auditCredential(ctx, by, v, subject, endedSession, string(c.Kind)); err != nil {
 				return err
 			}
 		case credential.Device, credential.Invitation:
 		}
-		_, err := v.judgeAndAudit(ctx, sameEvent(credential.Event{Removed: id}, subject))
+		_, err := v.judgeAndAudit(ctx, by, sameEvent(credential.Event{Removed: id}, subject))
 		return err
 	})
 }

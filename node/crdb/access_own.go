@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 )
@@ -68,8 +69,8 @@ func (db *DB) changeOwn(ctx context.Context, by signin.Caller, do func(context.C
 	})
 }
 
-func auditCredential(ctx context.Context, v *companyView, subject, action, kind string) error {
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: action, subject: subject, document: `{"credential":"` + kind + `"}`})
+func auditCredential(ctx context.Context, by access.Actor, v *companyView, subject, action, kind string) error {
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: action, subject: subject, document: `{"credential":"` + kind + `"}`})
 }
 
 // AddDeviceCode implements signin.Store.
@@ -99,7 +100,7 @@ func (db *DB) AddCredentials(ctx context.Context, by signin.Caller, kind string,
 				VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (digest, company_id, subject) DO NOTHING`,
 				c.Digest, v.company, by.Person(), kind, c.Platform, c.Document, w.Root, w.Maker, w.Sponsor)
 		}
-		return auditCredential(ctx, v, by.Person(), madeCode, kind)
+		return auditCredential(ctx, by.Actor, v, by.Person(), madeCode, kind)
 	})
 }
 
@@ -108,7 +109,7 @@ func (db *DB) RemoveOwn(ctx context.Context, by signin.Caller, id string) error 
 	return db.changeOwn(ctx, by, func(ctx context.Context, v *companyView, w *signin.OwnWays) error {
 		if token := w.DeviceToken(id); token != "" {
 			v.endCodes(w.UnusedTickets())
-			_, err := db.endSessionsIn(ctx, v.tx, `token = $1`, token)
+			_, err := db.endSessionsIn(ctx, by.Actor, v.tx, `token = $1`, token)
 			return err
 		}
 		if !w.HasCredential(id) {
@@ -116,7 +117,7 @@ func (db *DB) RemoveOwn(ctx context.Context, by signin.Caller, id string) error 
 		}
 		v.endCodes(w.UnusedTickets())
 		v.tx.Queue(deleteCredentialsSQL+`digest = $2`, v.company, id)
-		return auditCredential(ctx, v, by.Person(), endedSession, signin.Passkey)
+		return auditCredential(ctx, by.Actor, v, by.Person(), endedSession, signin.Passkey)
 	})
 }
 
@@ -127,7 +128,7 @@ func (db *DB) ConfirmAddress(ctx context.Context, by signin.Caller, email string
 			return err
 		}
 		v.queue(confirmAddressesSQL, []string{by.Person()})
-		return auditCredential(ctx, v, by.Person(), madeCode, "address")
+		return auditCredential(ctx, by.Actor, v, by.Person(), madeCode, "address")
 	})
 }
 
@@ -143,6 +144,6 @@ func (db *DB) RequireProvider(ctx context.Context, by signin.Caller, required bo
 			v.tx.Queue(endSessionsSQL+`company_id = $1 AND role = ANY ($2::text[])`, v.company, personRoles)
 			v.tx.Queue(deleteCredentialsSQL+`true`, v.company)
 		}
-		return v.putDocument(ctx, signInDocument, policy)
+		return v.putDocument(ctx, by.Actor, signInDocument, policy)
 	})
 }

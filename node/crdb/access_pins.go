@@ -2,7 +2,7 @@ package crdb
 
 import "context"
 
-// PINHashes implements roster.Store. An employee without a hash needs no PIN, so a row that is missed would let anyone punch
+// PINHashes implements rosterfile.Store. An employee without a hash needs no PIN, so a row that is missed would let anyone punch
 // for her. That is why it uses readCurrent, which finds the rows of a moving company in both regions.
 func (db *DB) PINHashes(ctx context.Context, company string, employees []string) (hashes map[string]string, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {

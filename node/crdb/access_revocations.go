@@ -10,7 +10,6 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
@@ -19,12 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
-
-// Revoke ends the links, codes and sessions of a subject in some roles. The number that it returns counts only codes and
-// sessions, because the database does not know which links exist.
-func (db *DB) Revoke(ctx context.Context, company, subject string, roles []string) (ended int, err error) {
-	return db.RevokeAs(ctx, operator(ctx), company, access.SignOut{Subject: subject, Roles: roles})
-}
 
 // RevokeAs is Revoke with the rights of an actor.
 func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s access.SignOut) (ended int, err error) {
@@ -37,7 +30,7 @@ func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 	if err != nil {
 		return 0, err
 	}
-	err = db.transaction(board.WithActor(ctx, by.Logged), controlLane, func(ctx context.Context, tx pgx.Tx) error {
+	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		home, err := db.lockAccess(ctx, tx, company)
 		if err != nil {
 			return err
@@ -49,7 +42,7 @@ func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 		if err := checkSignOut(ctx, v, by, s); err != nil {
 			return err
 		}
-		if ended, err = v.judgeAndAudit(ctx, sameEvent(credential.Event{SignedOut: roles, Keep: *cmp.Or(s.Keep, new(""))}, subject)); err != nil {
+		if ended, err = v.judgeAndAudit(ctx, by, sameEvent(credential.Event{SignedOut: roles, Keep: *cmp.Or(s.Keep, new(""))}, subject)); err != nil {
 			return err
 		}
 		if err := revokeTokens(ctx, tx, company, []string{subject}, roles); err != nil {
@@ -63,7 +56,7 @@ func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 				return err
 			}
 		}
-		return writeAudit(ctx, tx, home, company, audited{action: revokedAccess, subject: subject, document: string(document)})
+		return writeAudit(ctx, by, tx, home, company, audited{action: revokedAccess, subject: subject, document: string(document)})
 	})
 	return ended, err
 }

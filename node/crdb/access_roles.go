@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -94,13 +93,6 @@ func (db *DB) changeAccess(ctx context.Context, by enrol.Session, do func(contex
 	return err
 }
 
-// SetRoles replaces the roles of a person, in the roster and on invited devices. Links and single-role sessions end if
-// their role is reduced. by is the owner who asks, or empty for an operator.
-func (db *DB) SetRoles(ctx context.Context, company, employee string, g access.Grant, by string) error {
-	_, err := db.operate(ctx, roster.Change{Company: company}, change.Roles{Employee: employee, Grant: g, Maker: by})
-	return err
-}
-
 // queueRoles reads what a change of roles needs.
 func (l *factLoader) queueRoles(n *change.Needs) {
 	if n.Maker != "" {
@@ -114,11 +106,11 @@ func (l *factLoader) queueRoles(n *change.Needs) {
 
 // writeRoles stores a person's new roles, in the roster and in the sessions that she began with an invitation. Her other
 // sessions and her links have one fixed role, so they end if she loses rights in that role.
-func (db *DB) writeRoles(ctx context.Context, v *companyView, c change.Delta[string, access.Grant]) error {
+func (db *DB) writeRoles(ctx context.Context, by access.Actor, v *companyView, c change.Delta[string, access.Grant]) error {
 	employee := c.Key
 	v.queue(`UPDATE employees AS e SET roles = $5, managed_team = $6 WHERE HERE(e) AND e.employee_id = $4`, employee, c.New.Stored(), c.New.Team)
 	reduced := c.Old.Reduced(*c.New)
-	_, err := v.judgeAndAudit(ctx, sameEvent(credential.Event{NewRoles: true, Reduced: reduced}, employee))
+	_, err := v.judgeAndAudit(ctx, by, sameEvent(credential.Event{NewRoles: true, Reduced: reduced}, employee))
 	if err != nil || len(reduced) == 0 {
 		return err
 	}

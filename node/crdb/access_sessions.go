@@ -10,8 +10,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
@@ -67,7 +67,7 @@ func scanSession(row pgx.CollectableRow) (s enrol.Session, err error) {
 }
 
 // AddCode stores the digest of a code for a session. It removes sessions of the company that ended long ago.
-func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error {
+func (db *DB) AddCode(ctx context.Context, by access.Actor, digest string, s enrol.Session) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		checkRoom := queueRoomForCodes(&companyView{tx: pipelineOf(tx), company: s.Company}, s.Sponsor, s.Subject)
 		if err := db.checkMaker(ctx, tx, &s); err != nil {
@@ -82,10 +82,10 @@ func (db *DB) AddCode(ctx context.Context, digest string, s enrol.Session) error
 		// The row exists already if this is the retry of a transaction whose commit was not confirmed.
 		if err := execLater(ctx, tx, `INSERT INTO sessions (code, company_id, role, subject, team, code_ends_at, ends_at, maker, sponsor, proof)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (code) DO NOTHING`,
-			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends, s.Maker, s.Sponsor, string(credential.PresentedIn(ctx).Proof)); err != nil {
+			digest, s.Company, s.Role, s.Subject, s.Team, s.CodeEnds, s.Ends, s.Maker, s.Sponsor, string(credential.ProofOf(by))); err != nil {
 			return err
 		}
-		return db.auditSession(ctx, tx, madeCode, &s)
+		return db.auditSession(ctx, by, tx, madeCode, &s)
 	})
 }
 
@@ -146,35 +146,35 @@ func (db *DB) beginSession(ctx context.Context, tx pgx.Tx, code string, device s
 	if err := db.redeemCode(ctx, homeView(tx, region.Name(home), s.Company), &s, code, device.Platform); err != nil {
 		return s, err
 	}
-	return s, db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), tx, signedIn, &s)
+	return s, db.auditSession(ctx, access.Named(s.Subject, s.Role), tx, signedIn, &s)
 }
 
 // EndSession ends the session of a token, if there is one.
-func (db *DB) EndSession(ctx context.Context, token string) error {
+func (db *DB) EndSession(ctx context.Context, by access.Actor, token string) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
-		_, err := db.endSessionsIn(ctx, tx, `token = $1`, token)
+		_, err := db.endSessionsIn(ctx, by, tx, `token = $1`, token)
 		return err
 	})
 }
 
-// EndSessions is like Revoke for one role, or for all roles if role is empty. If subject is empty, it ends everyone's
+// EndSessions is like RevokeAs for one role, or for all roles if role is empty. If subject is empty, it ends everyone's
 // sessions and codes, but links stay valid.
-func (db *DB) EndSessions(ctx context.Context, company, role, subject string) (ended int, err error) {
+func (db *DB) EndSessions(ctx context.Context, by access.Actor, company, role, subject string) (ended int, err error) {
 	roles := enrol.Roles
 	if role != "" {
 		roles = []string{role}
 	}
 	if subject != "" {
-		return db.Revoke(ctx, company, subject, roles)
+		return db.RevokeAs(ctx, by, company, access.SignOut{Subject: subject, Roles: roles})
 	}
 	const inRoles = `company_id = $1 AND (role = ANY ($2::text[]) OR string_to_array(roles, ' ') && $2::text[])`
-	return db.endSessions(ctx, inRoles, `('employee' = ANY ($2::text[]) OR subject IN (SELECT subject FROM sessions WHERE role <> 'kiosk' AND `+inRoles+`))`,
+	return db.endSessions(ctx, by, inRoles, `('employee' = ANY ($2::text[]) OR subject IN (SELECT subject FROM sessions WHERE role <> 'kiosk' AND `+inRoles+`))`,
 		company, roles)
 }
 
 // EndEnrolledBy ends the sessions and codes that a manager made or sponsored.
-func (db *DB) EndEnrolledBy(ctx context.Context, company, manager string) (ended int, err error) {
-	return db.endSessions(ctx, enrolledBy, enrolledBy, company, manager)
+func (db *DB) EndEnrolledBy(ctx context.Context, by access.Actor, company, manager string) (ended int, err error) {
+	return db.endSessions(ctx, by, enrolledBy, enrolledBy, company, manager)
 }
 
 // EnrolledBy returns the live sessions that a manager made or sponsored, in the order of role and subject.
@@ -186,12 +186,12 @@ const enrolledBy = `company_id = $1 AND maker <> '' AND (maker = $2 OR sponsor =
 
 // endSessions ends the sessions that match one SQL condition, and deletes the passkeys and recovery codes that match another.
 // Both conditions get the company as $1 and the last argument as $2.
-func (db *DB) endSessions(ctx context.Context, sessions, credentials, company string, of any) (ended int, err error) {
+func (db *DB) endSessions(ctx context.Context, by access.Actor, sessions, credentials, company string, of any) (ended int, err error) {
 	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := db.lockAccess(ctx, tx, company); err != nil && punch.CodeOf(err) != punch.UnknownCompany {
 			return err
 		}
-		if ended, err = db.endSessionsIn(ctx, tx, sessions, company, of); err != nil {
+		if ended, err = db.endSessionsIn(ctx, by, tx, sessions, company, of); err != nil {
 			return err
 		}
 		return execLater(ctx, tx, deleteCredentialsSQL+credentials, company, of)
@@ -200,7 +200,7 @@ func (db *DB) endSessions(ctx context.Context, sessions, credentials, company st
 }
 
 // endSessionsIn ends the sessions that match an SQL condition, writes an audit entry for each, and returns their number.
-func (db *DB) endSessionsIn(ctx context.Context, tx pgx.Tx, where string, args ...any) (int, error) {
+func (db *DB) endSessionsIn(ctx context.Context, by access.Actor, tx pgx.Tx, where string, args ...any) (int, error) {
 	rows, _ := tx.Query(ctx, endSessionsSQL+where+` RETURNING `+sessionColumns, args...)
 	list, err := pgx.CollectRows(rows, scanSession)
 	var subjects []string
@@ -208,7 +208,7 @@ func (db *DB) endSessionsIn(ctx context.Context, tx pgx.Tx, where string, args .
 		if list[i].Roles == "" && list[i].Role != "kiosk" { // no other session can be a root
 			subjects = append(subjects, list[i].Subject)
 		}
-		err = db.auditSession(ctx, tx, endedSession, &list[i])
+		err = db.auditSession(ctx, by, tx, endedSession, &list[i])
 	}
 	if err != nil || len(list) == 0 {
 		return 0, err
@@ -239,17 +239,17 @@ func (db *DB) auditHome(ctx context.Context, tx pgx.Tx, company string) (string,
 
 // auditSession adds an entry to the audit log, which is stored at the company's home. So codes can be made and used only while
 // the database of that home is reachable.
-func (db *DB) auditSession(ctx context.Context, tx pgx.Tx, action string, s *enrol.Session) error {
+func (db *DB) auditSession(ctx context.Context, by access.Actor, tx pgx.Tx, action string, s *enrol.Session) error {
 	home, err := db.auditHome(ctx, tx, s.Company)
 	if err != nil {
 		return err
 	}
-	return auditSessionAt(ctx, tx, home, action, s)
+	return auditSessionAt(ctx, by, tx, home, action, s)
 }
 
-func auditSessionAt(ctx context.Context, tx pgx.Tx, home, action string, s *enrol.Session) error {
+func auditSessionAt(ctx context.Context, by access.Actor, tx pgx.Tx, home, action string, s *enrol.Session) error {
 	if name, isKey := strings.CutPrefix(s.Subject, apikey.SubjectPrefix); isKey {
-		return homeView(tx, region.Name(home), s.Company).auditKey(ctx, &credential.Credential{Label: name, Roles: s.Roles}, "ended")
+		return homeView(tx, region.Name(home), s.Company).auditKey(ctx, by, &credential.Credential{Label: name, Roles: s.Roles}, "ended")
 	}
 	document, err := json.Marshal(struct {
 		Role string    `json:"role"`
@@ -264,7 +264,7 @@ func auditSessionAt(ctx context.Context, tx pgx.Tx, home, action string, s *enro
 	if s.Role != "employee" {
 		subject = s.Role + ":" + subject
 	}
-	return writeAudit(ctx, tx, home, s.Company, audited{action: action, subject: subject, document: string(document)})
+	return writeAudit(ctx, by, tx, home, s.Company, audited{action: action, subject: subject, document: string(document)})
 }
 
 // Sessions returns the sessions and open codes of a company that have not ended, in the order of role and subject.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -16,7 +17,7 @@ func (s *testStore) mustAddCode(company, role, subject string, valid time.Durati
 	s.tb.Helper()
 	code, _ := enrol.CodeDigest(enrol.NewCode())
 	now := punch.Microseconds(time.Now())
-	err := s.AddCode(board.WithActor(s.ctx, board.Actor{Name: "boss", Role: "manager"}), code, enrol.Session{
+	err := s.AddCode(s.ctx, access.Named("boss", "manager"), code, enrol.Session{
 		Company: company, Role: role, Subject: subject, CodeEnds: now.Add(valid), Ends: now.Add(24 * time.Hour),
 	})
 	if err != nil {
@@ -67,10 +68,10 @@ func TestSessions(t *testing.T) {
 		if !live(s.ChangedSessions(s.ctx, time.Hour, 1000)) || !live(s.FindSessions(s.ctx, []string{newToken(), token})) || !live(s.Sessions(s.ctx, company)) {
 			t.Error("the session has ended before its time")
 		}
-		if n, err := s.EndSessions(s.ctx, company, "employee", "anna"); n != 1 || err != nil {
+		if n, err := s.EndSessions(s.ctx, anOperator, company, "employee", "anna"); n != 1 || err != nil {
 			t.Errorf("%d sessions have ended, %v; want 1", n, err)
 		}
-		if err := s.EndSession(s.ctx, token); err != nil { // once more
+		if err := s.EndSession(s.ctx, anOperator, token); err != nil { // once more
 			t.Error(err)
 		}
 		if live(s.ChangedSessions(s.ctx, time.Hour, 1000)) || live(s.FindSessions(s.ctx, []string{token})) {
@@ -102,10 +103,10 @@ func TestEndedSessionsAreForgotten(t *testing.T) {
 		if n := s.count(`SELECT count(*) FROM sessions WHERE company_id = $1`, company); n != 1 {
 			t.Errorf("%d rows, want the new code alone", n)
 		}
-		if n, err := s.EndSessions(s.ctx, company, "kiosk", ""); n != 1 || err != nil {
+		if n, err := s.EndSessions(s.ctx, anOperator, company, "kiosk", ""); n != 1 || err != nil {
 			t.Errorf("ending the sessions of all kiosks ended %d, %v; want that code", n, err)
 		}
-		if err := s.AddCode(s.ctx, newToken(), enrol.Session{Company: "nowhere", Role: "kiosk", Subject: "x", Ends: time.Now()}); punch.CodeOf(err) != punch.UnknownCompany {
+		if err := s.AddCode(s.ctx, anOperator, newToken(), enrol.Session{Company: "nowhere", Role: "kiosk", Subject: "x", Ends: time.Now()}); punch.CodeOf(err) != punch.UnknownCompany {
 			t.Errorf("a code for an unknown company: %v", err)
 		}
 	})

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -33,7 +34,7 @@ func (db *DB) SourceReporters(ctx context.Context, home, company string) (bound 
 }
 
 // AssignSource binds a source to another credential. What the source has reported stays until that credential reports.
-func (db *DB) AssignSource(ctx context.Context, company, source string, to board.Actor) error {
+func (db *DB) AssignSource(ctx context.Context, by access.Actor, company, source string, to board.Actor) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		n, err := v.exec(ctx, `UPDATE sources AS s SET reporter_role = $5, reporter = $6 WHERE HERE(s) AND s.source = $4`, source, to.Role, to.Name)
 		if err != nil {
@@ -42,7 +43,7 @@ func (db *DB) AssignSource(ctx context.Context, company, source string, to board
 		if n == 0 {
 			return noSource(company, source)
 		}
-		return auditSource(ctx, v, "source assigned", source, map[string]any{"role": to.Role, "subject": to.Name})
+		return auditSource(ctx, by, v, "source assigned", source, map[string]any{"role": to.Role, "subject": to.Name})
 	})
 }
 
@@ -52,7 +53,7 @@ const maxRetiredDates = 92
 
 // RetireSource deletes a source, so that it no longer keeps any date incomplete. Its stored punches stay. If the source
 // has reported punches that it has yet to send, the error is a Conflict unless discardWaiting is set.
-func (db *DB) RetireSource(ctx context.Context, company, source string, discardWaiting bool) error {
+func (db *DB) RetireSource(ctx context.Context, by access.Actor, company, source string, discardWaiting bool) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		list, err := collect(ctx, v, scanSource, `DELETE FROM sources AS s WHERE HERE(s) AND s.source = $4
 			RETURNING s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms`, source)
@@ -69,7 +70,7 @@ func (db *DB) RetireSource(ctx context.Context, company, source string, discardW
 		if err := addPending(ctx, v.tx, region.Name(v.home), company, "", min(from, today), today); err != nil {
 			return err
 		}
-		return auditSource(ctx, v, "source retired", source, map[string]any{"waiting": list[0].Waiting})
+		return auditSource(ctx, by, v, "source retired", source, map[string]any{"waiting": list[0].Waiting})
 	})
 }
 
@@ -77,10 +78,10 @@ func noSource(company, source string) error {
 	return punch.Errorf(punch.NotFound, "company %s has no source %q; see `punchclock source list`", company, source)
 }
 
-func auditSource(ctx context.Context, v *companyView, action, source string, details map[string]any) error {
+func auditSource(ctx context.Context, by access.Actor, v *companyView, action, source string, details map[string]any) error {
 	document, err := json.Marshal(details, json.Deterministic(true))
 	if err != nil {
 		return err
 	}
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: action, subject: source, document: string(document)})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: action, subject: source, document: string(document)})
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
@@ -67,7 +66,7 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 	).Scan(&digest); err != nil {
 		return o, orRefused(err)
 	}
-	return f.Describe(&s.Session, code), db.auditSession(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), v.tx, madeCode, &s.Session)
+	return f.Describe(&s.Session, code), db.auditSession(ctx, access.Named(s.Subject, s.Role), v.tx, madeCode, &s.Session)
 }
 
 // PreviewCode implements signin.Store.
@@ -177,11 +176,11 @@ func (db *DB) redeemCode(ctx context.Context, v *companyView, s *enrol.Session, 
 	for _, p := range facts.People {
 		l.People[p.ID] = p.Holder()
 	}
-	return db.admitDevice(board.WithActor(ctx, board.Actor{Name: s.Subject, Role: s.Role}), l, s, code)
+	return db.admitDevice(ctx, access.Named(s.Subject, s.Role), l, s, code)
 }
 
 // admitDevice applies the verdict on a session that has just begun with a code, and the limit on a person's devices.
-func (db *DB) admitDevice(ctx context.Context, l *credentialLoader, s *enrol.Session, code string) error {
+func (db *DB) admitDevice(ctx context.Context, by access.Actor, l *credentialLoader, s *enrol.Session, code string) error {
 	device, live := l.Sessions[code]
 	if !live {
 		return signin.Refused()
@@ -201,6 +200,6 @@ func (db *DB) admitDevice(ctx context.Context, l *credentialLoader, s *enrol.Ses
 	if oldest == nil {
 		return nil
 	}
-	_, err := db.endSessionsIn(ctx, l.v.tx, `code = ANY ($1::text[])`, oldest)
+	_, err := db.endSessionsIn(ctx, by, l.v.tx, `code = ANY ($1::text[])`, oldest)
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 )
 
@@ -91,10 +92,10 @@ func (v *companyView) endCodes(digests []string) {
 }
 
 // judgeAndAudit is judgeAgain with an entry in the audit log for each session that ends. It returns their number.
-func (v *companyView) judgeAndAudit(ctx context.Context, events accessEvents) (int, error) {
+func (v *companyView) judgeAndAudit(ctx context.Context, by access.Actor, events accessEvents) (int, error) {
 	ended, err := v.judgeAgain(ctx, events)
 	for i := 0; err == nil && i < len(ended); i++ {
-		err = auditSessionAt(ctx, v.tx, v.home, endedSession, &ended[i])
+		err = auditSessionAt(ctx, by, v.tx, v.home, endedSession, &ended[i])
 	}
 	return len(ended), err
 }

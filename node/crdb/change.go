@@ -18,7 +18,7 @@ import (
 // Apply implements store.Store. In one transaction it takes the company's lock, loads the facts that the change needs,
 // lets package change decide, and writes the plan with its entries for the feed and the audit log. The lock keeps the
 // facts valid until the commit, at the price that a company's changes and folds run one at a time. A dry run returns the
-// plan without writing it, and shows it to the context's observer.
+// plan without writing it, and shows it to r.Observe.
 //
 // While the company moves to another region, the error is Unavailable.
 func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
@@ -32,7 +32,6 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if c, err = db.withBankPayouts(ctx, r.Company, c); err != nil {
 		return nil, err
 	}
-	ctx = board.WithActor(ctx, r.By.Logged)
 	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
 		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
 			return err
@@ -43,8 +42,8 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 		return db.writePlan(ctx, v, r.By, plan)
 	}
 	err = db.withCompanyLock(ctx, controlLane.at(string(r.Home)), r.Company, apply)
-	if err == nil && r.DryRun {
-		change.Observe(ctx, plan)
+	if err == nil && r.DryRun && r.Observe != nil {
+		r.Observe(plan)
 	}
 	return plan, err
 }
@@ -117,7 +116,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 		return err
 	}
 	for _, roles := range plan.Grants {
-		if err := db.writeRoles(ctx, v, roles); err != nil {
+		if err := db.writeRoles(ctx, by, v, roles); err != nil {
 			return err
 		}
 	}
@@ -136,7 +135,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 			}
 			document = change.Encoded(text)
 		}
-		if err := writeAudit(ctx, v.tx, v.home, v.company, audited{entry.Action, entry.Subject, string(document)}); err != nil {
+		if err := writeAudit(ctx, by, v.tx, v.home, v.company, audited{entry.Action, entry.Subject, string(document)}); err != nil {
 			return err
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/punch"
@@ -19,7 +18,7 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 		if err := s.SetRoles(s.ctx, company, "pia", access.Parse("payroll", ""), ""); err != nil {
 			t.Fatal(err)
 		}
-		ctx := board.WithActor(s.ctx, board.Actor{Name: "olga", Role: "owner"})
+		ctx := s.ctx
 		nobody, manager := access.Actor{}, access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager})
 		failure := func(_ any, err error) error { return err }
 		signOut := func(by access.Actor, subject, role string) error {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -253,16 +253,16 @@ func companies(ctx context.Context, q querier, where string, args ...any) ([]Com
 // CreateCompanies creates the companies of the list that do not exist yet, in one transaction, and returns one outcome
 // for each company. The outcome is nil when the company was created or exists with the same values, and Conflict when a
 // company with other values has the id. The caller must validate the companies and pass each id once.
-func (db *DB) CreateCompanies(ctx context.Context, list []Company) ([]error, error) {
+func (db *DB) CreateCompanies(ctx context.Context, by access.Actor, list []Company) ([]error, error) {
 	outcomes := make([]error, len(list))
-	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return createCompanies(ctx, tx, list, outcomes) })
+	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return createCompanies(ctx, by, tx, list, outcomes) })
 	if err != nil {
 		return nil, fmt.Errorf("create companies: %w", err)
 	}
 	return outcomes, nil
 }
 
-func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []error) error {
+func createCompanies(ctx context.Context, by access.Actor, tx pgx.Tx, list []Company, outcomes []error) error {
 	n := len(list)
 	ids := make([]string, n)
 	names := make([]string, n)
@@ -275,7 +275,7 @@ func createCompanies(ctx context.Context, tx pgx.Tx, list []Company, outcomes []
 		zones[i] = c.TimeZone
 	}
 
-	actor := board.ActorOf(ctx)
+	actor := by.Logged
 	rows, err := tx.Query(ctx, `
 		WITH created AS (
 			INSERT INTO companies (company_id, name, home_region, time_zone)

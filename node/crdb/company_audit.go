@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 )
 
@@ -19,17 +20,16 @@ type audited struct {
 	document        string // JSON; empty for none
 }
 
-// writeAudit adds an entry to the audit log, in the transaction that makes the change. The actor comes from the context;
-// see board.WithActor.
-func writeAudit(ctx context.Context, tx pgx.Tx, home, company string, a audited) error {
-	actor := board.ActorOf(ctx)
+// writeAudit adds an entry to the audit log, in the transaction that makes the change.
+func writeAudit(ctx context.Context, by access.Actor, tx pgx.Tx, home, company string, a audited) error {
+	actor := by.Logged
 	if a.document == "" {
 		a.document = "{}"
 	}
 	return execLater(ctx, tx, `INSERT INTO audit (crdb_region, company_id, done_at, audit_id, actor, role, action, subject, document, author)
 		VALUES ($1::text::crdb_internal_region, $2, statement_timestamp(), $8, $3, $4, $5, $6, $7, $9)`,
 		home, company, actor.Name, actor.Role, a.action, a.subject, a.document, newAuditID(ctx, home, company),
-		authorColumn(history.AuthorOf(ctx), a.person()))
+		authorColumn(by.Person(), a.person()))
 }
 
 // person returns whom the entry is about, as auditPerson does in SQL.
@@ -43,10 +43,10 @@ func (a audited) person() string {
 
 // AuditRebuild records a rebuild in the audit log. It is called when the rebuild begins, because even an interrupted
 // rebuild changes days.
-func (db *DB) AuditRebuild(ctx context.Context, company string, from, to attendance.Date) error {
+func (db *DB) AuditRebuild(ctx context.Context, by access.Actor, company string, from, to attendance.Date) error {
 	entry := audited{action: "rebuild", subject: fmt.Sprintf("from %s to %s", from, to)}
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return writeAudit(ctx, v.tx, v.home, company, entry)
+		return writeAudit(ctx, by, v.tx, v.home, company, entry)
 	})
 }
 

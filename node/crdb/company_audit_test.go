@@ -1,7 +1,6 @@
 package crdb
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"testing"
@@ -10,16 +9,12 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
-
-// as returns a context of an operator.
-func as(ctx context.Context, name string) context.Context {
-	return board.WithActor(ctx, board.Actor{Name: name, Role: "operator"})
-}
 
 // auditLog returns what the audit log of a company has, without the times.
 func (s *testStore) auditLog(home, company string) (list []string) {
@@ -39,7 +34,7 @@ func TestWhatOperatorsChangeIsAudited(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.companyWithID(company, "us-east")
-		ctx := as(s.ctx, "olga")
+		ctx := s.ctx
 		hook := feed.Webhook{Company: company, Name: "pay", URL: "https://pay.example/secret", Secret: webhookSecret}
 		people := []roster.Employee{{ID: "anna", Name: "Anna"}, {ID: "ben", Name: "Ben"}}
 		save := func() error {
@@ -51,27 +46,29 @@ func TestWhatOperatorsChangeIsAudited(t *testing.T) {
 		for i, step := range []func() error{
 			save, save,
 			func() error { people = people[:1]; people[0].Name = "Anne"; return save() },
-			func() error { _, err := s.AddWebhook(ctx, hook); return err },
-			func() error { _, err := s.ReplayWebhook(ctx, company, "pay", 0); return err },
-			func() error { return s.RemoveWebhook(ctx, company, "pay") },
-			func() error { _, err := s.SetZone(ctx, company, "Asia/Tokyo", true); return err },
-			func() error { _, err := s.SetZone(ctx, company, "Asia/Tokyo", true); return err },
-			func() (err error) { move, err = s.Flip(ctx, company, "eu-west"); return err },
-			func() error { _, err := s.LimitRate(ctx, company, 5); return err },
-			func() error { return s.AuditExport(ctx, "eu-west", export) },
+			func() error { _, err := s.AddWebhook(ctx, anOperator, hook); return err },
+			func() error { _, err := s.ReplayWebhook(ctx, anOperator, company, "pay", 0); return err },
+			func() error { return s.RemoveWebhook(ctx, anOperator, company, "pay") },
+			func() error { _, err := s.SetZone(ctx, anOperator, company, "Asia/Tokyo", true); return err },
+			func() error { _, err := s.SetZone(ctx, anOperator, company, "Asia/Tokyo", true); return err },
+			func() (err error) { move, err = s.Flip(ctx, anOperator, company, "eu-west"); return err },
+			func() error { _, err := s.LimitRate(ctx, anOperator, company, 5); return err },
+			func() error { return s.AuditExport(ctx, anOperator, "eu-west", export) },
 			func() error { s.mustFinish(move); return nil },
-			func() error { _, err := s.Suspend(ctx, company, Suspension{Reason: "loop"}); return err },
-			func() error { _, err := s.Resume(ctx, company); return err },
-			func() error { return s.rosterOf(company).db.AuditRebuild(ctx, company, export.From, export.To) },
+			func() error { _, err := s.Suspend(ctx, anOperator, company, Suspension{Reason: "loop"}); return err },
+			func() error { _, err := s.Resume(ctx, anOperator, company); return err },
+			func() error {
+				return s.rosterOf(company).db.AuditRebuild(ctx, anOperator, company, export.From, export.To)
+			},
 		} {
 			if err := step(); err != nil {
 				t.Fatalf("step %d: %v", i, err)
 			}
 		}
-		if err := s.AuditExport(ctx, "us-east", export); punch.CodeOf(err) != punch.NotHome {
+		if err := s.AuditExport(ctx, anOperator, "us-east", export); punch.CodeOf(err) != punch.NotHome {
 			t.Errorf("an export at the old home: %v, want NotHome", err)
 		}
-		want := []string{"node (node) company created"}
+		want := []string{"olga (operator) company created"}
 		for _, entry := range []string{
 			"roster employees: 2 created, 0 changed", "change anna employees", "change ben employees",
 			"roster employees: 0 created, 1 changed", "change anna employees", "webhook pay added", "webhook pay replayed",
@@ -94,10 +91,14 @@ func TestChangesAreAudited(t *testing.T) {
 		company := s.company("eu-west")
 		at := time.Now().UTC().Add(-time.Hour).Truncate(time.Second)
 		date := attendance.DateOf(at)
-		by := func(name, role string) *testStore {
-			other := *s
-			other.ctx = board.WithActor(s.ctx, board.Actor{Name: name, Role: role})
-			return &other
+		// by returns a function that applies a change, and reports whether it was a replay.
+		by := func(name, role string) func(change.Change) (bool, error) {
+			actor := anOperator
+			actor.Logged = board.Actor{Name: name, Role: role}
+			return func(c change.Change) (bool, error) {
+				plan, err := s.Apply(s.ctx, &change.Request{Change: roster.Change{Company: company}, By: actor, Home: "eu-west"}, c)
+				return err == nil && len(plan.Corrections) == 0, err
+			}
 		}
 		anna, boss := by("anna", "employee"), by("boss", "manager")
 		c := attendance.Correction{
@@ -105,29 +106,29 @@ func TestChangesAreAudited(t *testing.T) {
 			Reason: "forgot", Author: "anna", MadeAt: at,
 		}
 		for _, replay := range []bool{false, true} {
-			if _, replayed, err := anna.AddCorrection(anna.ctx, "eu-west", company, "anna", c); err != nil || replayed != replay {
+			if replayed, err := anna(change.Correction{Employee: "anna", Correction: c}); err != nil || replayed != replay {
 				t.Fatalf("add: replayed %t, %v", replayed, err)
 			}
 		}
 		d := timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "boss"}
 		for _, replay := range []bool{false, true} {
-			if _, replayed, err := boss.DecideCorrection(boss.ctx, "eu-west", company, d); err != nil || replayed != replay {
+			if replayed, err := boss(change.CorrectionDecision(d)); err != nil || replayed != replay {
 				t.Fatalf("decide: replayed %t, %v", replayed, err)
 			}
 		}
 		d.Decision = attendance.Refused
-		if _, _, err := boss.DecideCorrection(boss.ctx, "eu-west", company, d); punch.CodeOf(err) != punch.Conflict {
+		if _, err := boss(change.CorrectionDecision(d)); punch.CodeOf(err) != punch.Conflict {
 			t.Fatalf("another decision: %v", err)
 		}
 		p := timesheet.Period{Name: "p1", From: date - 5, To: date, Closed: true, ChangedBy: "boss"}
 		for range 2 {
-			if _, err := boss.SetPeriod(boss.ctx, "eu-west", company, p, `{"complete":true}`); err != nil {
+			if _, err := boss(change.Period{Period: p, Document: `{"complete":true}`}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		subject := "anna " + date.String() + " " + c.ID.String()
 		want := []string{
-			"node (node) company created",
+			"olga (operator) company created",
 			"anna (employee) correction " + subject, "boss (manager) decision " + subject,
 			"boss (manager) period p1 closed",
 		}

@@ -61,7 +61,7 @@ type transactionFunc func(context.Context, *pgxpool.Pool, func(pgx.Tx) error) er
 // carryAll moves the company and returns how long its rows took.
 func (s *testStore) carryAll(company string, to region.Name, transaction transactionFunc) time.Duration {
 	s.tb.Helper()
-	m, err := s.Flip(s.ctx, company, to)
+	m, err := s.Flip(s.ctx, anOperator, company, to)
 	if err != nil {
 		s.tb.Fatal(err)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -16,25 +17,25 @@ const (
 )
 
 // AskToClose implements store.Store. A repeated request keeps the time of the first.
-func (db *DB) AskToClose(ctx context.Context, company string, asked bool) error {
+func (db *DB) AskToClose(ctx context.Context, by access.Actor, company string, asked bool) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var stored state.Request
 		if err := v.document(ctx, closingRequestDocument, &stored); err != nil || asked != stored.AskedAt.IsZero() {
 			return err
 		}
 		if asked {
-			return v.putDocument(ctx, closingRequestDocument, state.Request{AskedAt: time.Now().UTC().Truncate(time.Second)})
+			return v.putDocument(ctx, by, closingRequestDocument, state.Request{AskedAt: time.Now().UTC().Truncate(time.Second)})
 		}
 		if _, err := v.deleteDocument(ctx, closingRequestDocument); err != nil {
 			return err
 		}
-		return writeAudit(ctx, v.tx, v.home, company, audited{action: closingAction, subject: "request withdrawn"})
+		return writeAudit(ctx, by, v.tx, v.home, company, audited{action: closingAction, subject: "request withdrawn"})
 	})
 }
 
 // CloseCompany implements store.Store. Closing a closed company changes nothing, so its 30 days do not start again.
-func (db *DB) CloseCompany(ctx context.Context, company string) error {
-	_, err := db.switchCompany(ctx, company, closingAction, func(c *Company) (bool, error) {
+func (db *DB) CloseCompany(ctx context.Context, by access.Actor, company string) error {
+	_, err := db.switchCompany(ctx, by, company, closingAction, func(c *Company) (bool, error) {
 		states := c.states(time.Now())
 		switch {
 		case states.Has(state.Closed):
@@ -52,7 +53,7 @@ func (db *DB) CloseCompany(ctx context.Context, company string) error {
 }
 
 // ReopenCompany implements store.Store. It withdraws the owner's request first, so that a later closing needs a new one.
-func (db *DB) ReopenCompany(ctx context.Context, company string) (bool, error) {
+func (db *DB) ReopenCompany(ctx context.Context, by access.Actor, company string) (bool, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
 		return false, err
@@ -60,10 +61,10 @@ func (db *DB) ReopenCompany(ctx context.Context, company string) (bool, error) {
 	if states := c.states(time.Now()); !states.Has(state.Closed) {
 		return false, states.Check(state.Read)
 	}
-	if err := db.AskToClose(ctx, company, false); err != nil {
+	if err := db.AskToClose(ctx, by, company, false); err != nil {
 		return false, err
 	}
-	_, err = db.switchCompany(ctx, company, closingAction, func(c *Company) (bool, error) {
+	_, err = db.switchCompany(ctx, by, company, closingAction, func(c *Company) (bool, error) {
 		if states := c.states(time.Now()); !states.Has(state.Closed) {
 			return false, states.Check(state.Read)
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
@@ -27,11 +27,11 @@ func errIDErased(company string) error {
 
 // EraseCompany implements store.Store. It goes through the tables again even for a finished erasure, because a restore by
 // release 0.6 gives every company a few rows.
-func (db *DB) EraseCompany(ctx context.Context, company string, progress func(table string, rows int)) error {
+func (db *DB) EraseCompany(ctx context.Context, by access.Actor, company string, progress func(table string, rows int)) error {
 	if err := db.checkTables(ctx); err != nil {
 		return err
 	}
-	if err := usertext.CheckLine("by", board.ActorOf(ctx).Name, maxSwitchText); err != nil {
+	if err := usertext.CheckLine("by", by.Logged.Name, maxSwitchText); err != nil {
 		return err
 	}
 	c, err := db.Company(ctx, company)
@@ -39,7 +39,7 @@ func (db *DB) EraseCompany(ctx context.Context, company string, progress func(ta
 		return err
 	}
 	if !c.states(time.Now()).Has(state.Erased) {
-		if err := db.beginCompanyErasure(ctx, &c); err != nil {
+		if err := db.beginCompanyErasure(ctx, by, &c); err != nil {
 			return err
 		}
 	}
@@ -69,7 +69,7 @@ func (db *DB) EraseCompany(ctx context.Context, company string, progress func(ta
 
 // beginCompanyErasure checks that a company may be erased, and turns its row into the tombstone. The checks take too long
 // for one transaction. They hold as long as the company's version stays the same, because a closed company gets no punches.
-func (db *DB) beginCompanyErasure(ctx context.Context, c *Company) error {
+func (db *DB) beginCompanyErasure(ctx context.Context, by access.Actor, c *Company) error {
 	report, err := db.States(ctx, c.ID)
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func (db *DB) beginCompanyErasure(ctx context.Context, c *Company) error {
 		}
 		return execOne(ctx, tx, `UPDATE companies SET name = '(erased)', time_zone = 'UTC', rate_limit = NULL, suspension_reason = $2,
 			switched_at = now(), switched_by = $3, epoch = epoch + 1, version = version + 1 WHERE company_id = $1`,
-			c.ID, state.ErasingReason, board.ActorOf(ctx).Name)
+			c.ID, state.ErasingReason, by.Logged.Name)
 	})
 }
 

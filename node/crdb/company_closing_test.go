@@ -43,17 +43,17 @@ func TestWhatKeepsACompanyFromBeingErased(t *testing.T) {
 		s.longOnCockroach("a restore concerns all companies, so it needs a second database")
 		s = mustOwnDatabase(t, s)
 		operator := s.mustOpenForBackground(MigratorRole)
-		ctx := as(s.ctx, "ops")
+		ctx := s.ctx
 		company, neighbour := s.company("us-east"), s.company("us-east")
 		_, at := workday()
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(neighbour, "anna", punch.In, at("08:00"))
-		erase := func(db *DB) error { return db.EraseCompany(ctx, company, func(string, int) {}) }
+		erase := func(db *DB) error { return db.EraseCompany(ctx, anOperator, company, func(string, int) {}) }
 
 		s.wantRefusal("erasing an open company", erase(operator), "not closed")
-		s.must(operator.CloseCompany(ctx, company))
+		s.must(operator.CloseCompany(ctx, anOperator, company))
 		s.wantRefusal("erasing at once", erase(operator), "cannot be erased before")
-		_, err := operator.SetZone(ctx, company, "Asia/Tokyo", true)
+		_, err := operator.SetZone(ctx, anOperator, company, "Asia/Tokyo", true)
 		s.wantRefusal("changing the zone", err, "closed")
 		s.closeLongAgo(operator, company)
 		// A node cannot take the lock with which an erasure begins. Calling the store as a node would record that statement as
@@ -77,15 +77,15 @@ func TestWhatKeepsACompanyFromBeingErased(t *testing.T) {
 		// The erasure stops after its first batch. From then on there is no way back.
 		stopping, stop := context.WithCancel(ctx)
 		defer stop()
-		s.wantRefusal("an interrupted erasure", operator.EraseCompany(stopping, company, func(string, int) { stop() }), "")
-		_, err = operator.ReopenCompany(ctx, company)
+		s.wantRefusal("an interrupted erasure", operator.EraseCompany(stopping, anOperator, company, func(string, int) { stop() }), "")
+		_, err = operator.ReopenCompany(ctx, anOperator, company)
 		s.wantRefusal("reopening", err, "erased")
-		_, err = operator.Resume(ctx, company)
+		_, err = operator.Resume(ctx, anOperator, company)
 		s.wantRefusal("resuming", err, "")
 		s.must(erase(operator))
 		s.wantNoRows(company)
 
-		outcomes, err := operator.CreateCompanies(ctx, []Company{{ID: company, Name: "(erased)", HomeRegion: "us-east", TimeZone: "UTC"}})
+		outcomes, err := operator.CreateCompanies(ctx, anOperator, []Company{{ID: company, Name: "(erased)", HomeRegion: "us-east", TimeZone: "UTC"}})
 		s.must(err)
 		s.wantRefusal("creating the id again", outcomes[0], "never used again")
 		s.reportRestore(MigratorRole)
@@ -140,11 +140,11 @@ func TestRestoredAndClosedCompaniesCostAnIdleSenderNothing(t *testing.T) {
 func TestAFreshOverviewHasWhatWasJustStored(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		operator := s.mustOpenForBackground(MigratorRole)
-		ctx := as(s.ctx, "ops")
+		ctx := s.ctx
 		asking, closed := s.company("us-east"), s.company("us-east")
 
-		s.must(operator.CloseCompany(ctx, closed))
-		s.must(operator.AskToClose(ctx, asking, true))
+		s.must(operator.CloseCompany(ctx, anOperator, closed))
+		s.must(operator.AskToClose(ctx, anOperator, asking, true))
 		overview, err := operator.StatesOverview(ctx, true)
 		s.must(err)
 		if !slices.Contains(overview.Asking, asking) || !slices.Contains(overview.Closed, closed) {

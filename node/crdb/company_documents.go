@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
@@ -24,9 +25,9 @@ func (db *DB) Document(ctx context.Context, home, company, name string, look boa
 
 // PutDocument replaces a document, with an audit entry if that changes it. Erasure does not look into documents, so they
 // must not be about people.
-func (db *DB) PutDocument(ctx context.Context, company, name string, document any) error {
+func (db *DB) PutDocument(ctx context.Context, by access.Actor, company, name string, document any) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return v.putDocument(ctx, name, document)
+		return v.putDocument(ctx, by, name, document)
 	})
 }
 
@@ -52,7 +53,7 @@ func (v *companyView) deleteDocument(ctx context.Context, name string) (bool, er
 }
 
 // putDocument stores a document, with an audit entry if that changes it. The caller must hold the company's lock.
-func (v *companyView) putDocument(ctx context.Context, name string, document any) error {
+func (v *companyView) putDocument(ctx context.Context, by access.Actor, name string, document any) error {
 	text, err := change.EncodeDocument(name, document)
 	if err != nil {
 		return err
@@ -61,5 +62,5 @@ func (v *companyView) putDocument(ctx context.Context, name string, document any
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: "document", subject: name, document: text})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "document", subject: name, document: text})
 }

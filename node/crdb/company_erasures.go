@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
@@ -43,7 +44,7 @@ const erasureBatch = 500
 
 // EraseEmployee removes what the company knows about an employee up to now. Days, adjustments and changes keep their
 // totals under a pseudonym. An erasure that was interrupted goes on when it is called again, or with the next retention.
-func (db *DB) EraseEmployee(ctx context.Context, company, employee, reason string) (Rows, error) {
+func (db *DB) EraseEmployee(ctx context.Context, by access.Actor, company, employee, reason string) (Rows, error) {
 	if err := db.permit(ctx, company, state.Delete); err != nil {
 		return nil, err
 	}
@@ -59,7 +60,7 @@ func (db *DB) EraseEmployee(ctx context.Context, company, employee, reason strin
 		return done, err
 	}
 	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
-		done, err = beginErasure(ctx, v, lock, employee, reason)
+		done, err = beginErasure(ctx, by, v, lock, employee, reason)
 		return err
 	}); err != nil {
 		return nil, err
@@ -115,7 +116,7 @@ func (db *DB) foldLast(ctx context.Context, company, employee string) error {
 
 // beginErasure deletes the employee's rows from the small tables and writes the tombstones, in one transaction. From then
 // on no fold reads a punch or writes a day of the employee.
-func beginErasure(ctx context.Context, v *companyView, lock sheetLock, employee, reason string) (Rows, error) {
+func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock sheetLock, employee, reason string) (Rows, error) {
 	now, last, err := checkErasure(ctx, v, employee)
 	if err != nil {
 		return nil, err
@@ -148,7 +149,7 @@ func beginErasure(ctx context.Context, v *companyView, lock sheetLock, employee,
 	if err != nil {
 		return nil, err
 	}
-	return done, writeAudit(ctx, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeErasure), subject: "(erased)", document: string(text)})
+	return done, writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeErasure), subject: "(erased)", document: string(text)})
 }
 
 // removeRows deletes the employees' rows from the tables that are small enough for one transaction, such as the roster,

@@ -105,7 +105,7 @@ func (l *leaver) mentions() string {
 func (l *leaver) exported(by *DB) map[string]int {
 	l.tb.Helper()
 	tables := make(map[string]int)
-	err := by.ExportEmployee(l.ctx, l.company, l.id, func(table string, row jsontext.Value) error {
+	err := by.ExportEmployee(l.ctx, anOperator, l.company, l.id, func(table string, row jsontext.Value) error {
 		if tables[table]++; !row.IsValid() || strings.Contains(string(row), "argon2") {
 			l.tb.Errorf("the export of %s has %s", table, row)
 		}
@@ -135,17 +135,17 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 			t.Errorf("the export has %d punches, want 2 under the id and 2 under the card", tables["punches"])
 		}
 		before := l.totals()
-		if _, err := operator.EraseEmployee(s.ctx, l.company, l.id, "request"); err == nil {
+		if _, err := operator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request"); err == nil {
 			t.Error("an operator may erase")
 		}
 		for employee, want := range map[string]punch.Code{"ben": punch.Conflict, "annna": punch.NotFound} {
-			if _, err := s.EraseEmployee(s.ctx, l.company, employee, "request"); punch.CodeOf(err) != want {
+			if _, err := s.EraseEmployee(s.ctx, anOperator, l.company, employee, "request"); punch.CodeOf(err) != want {
 				t.Errorf("erase %s: %v, want %s", employee, err, want)
 			}
 		}
 		l.interruptErasure()
 		migrator := s.mustOpenWith(testConfig(s.server.URLAs(MigratorRole, s.server.Name, "us-east")), testDeps())
-		done, err := migrator.EraseEmployee(s.ctx, l.company, l.id, "request")
+		done, err := migrator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request")
 		if err != nil || done["punches"] != 4 || done["changes"] == 0 {
 			t.Fatalf("the interrupted erasure went on with %v, %v", done, err)
 		}
@@ -163,7 +163,7 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 		if after := l.totals(); after != before {
 			t.Errorf("the totals are %s, want %s", after, before)
 		}
-		r, err := s.ApplyRetention(s.ctx, l.company, attendance.DateOf(time.Now()), false)
+		r, err := s.ApplyRetention(s.ctx, anOperator, l.company, attendance.DateOf(time.Now()), false)
 		if err != nil || r.Removed["punches"] != 1 || s.count(`SELECT count(*) FROM punches WHERE company_id = $1`, l.company) != 2 {
 			t.Errorf("the next retention removed %v, %v; want the punch that came again, and 2 of the colleague left", r.Removed, err)
 		}
@@ -176,7 +176,7 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 func (l *leaver) interruptErasure() {
 	l.tb.Helper()
 	err := l.withCompanyLock(l.ctx, controlLane, l.company, func(ctx context.Context, v *companyView, lock sheetLock) error {
-		_, err := beginErasure(ctx, v, lock, l.id, "request")
+		_, err := beginErasure(ctx, anOperator, v, lock, l.id, "request")
 		return err
 	})
 	if err != nil {
@@ -219,7 +219,7 @@ func TestErasureFoldsLatePunches(t *testing.T) {
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(company, "anna", punch.Out, at("16:00"))
-		if _, err := s.EraseEmployee(s.ctx, company, "anna", "request"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request"); err != nil {
 			t.Fatal(err)
 		}
 		worked := s.worked(company, "erased-%")
@@ -248,7 +248,7 @@ func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
 		date, _ := workday()
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
 		s.record(company, "anna", punch.In, time.Now().Add(-25*time.Hour))
-		if _, err := s.EraseEmployee(s.ctx, company, "anna", "request"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request"); err != nil {
 			t.Fatal(err)
 		}
 		s.record(company, "anna", punch.In, time.Now().Add(time.Minute))

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
@@ -110,20 +111,20 @@ func (db *DB) Inspections(ctx context.Context, home, company string, log bool) (
 }
 
 // EditInspections implements inspection.Store.
-func (db *DB) EditInspections(ctx context.Context, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
+func (db *DB) EditInspections(ctx context.Context, by access.Actor, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		if _, err := v.presentedSession(ctx); err != nil {
+		if _, err := v.presentedSession(ctx, by); err != nil {
 			return err
 		}
 		links, _, err := db.workingLinks(ctx, v)
 		if err != nil {
 			return err
 		}
-		return v.editInspections(ctx, &links, edit)
+		return v.editInspections(ctx, by, &links, edit)
 	})
 }
 
-func (v *companyView) editInspections(ctx context.Context, links *inspection.Links, edit func(*inspection.Links) (inspection.Use, error)) error {
+func (v *companyView) editInspections(ctx context.Context, by access.Actor, links *inspection.Links, edit func(*inspection.Links) (inspection.Use, error)) error {
 	use, err := edit(links)
 	if err != nil {
 		return err
@@ -131,20 +132,20 @@ func (v *companyView) editInspections(ctx context.Context, links *inspection.Lin
 	if err := v.putLinks(links); err != nil {
 		return err
 	}
-	return v.logInspection(ctx, loggedUse{use, credential.PresentedIn(ctx).Proof})
+	return v.logInspection(ctx, by, loggedUse{use, credential.ProofOf(by)})
 }
 
 // LogInspection implements inspection.Store.
-func (db *DB) LogInspection(ctx context.Context, company string, use inspection.Use) error {
+func (db *DB) LogInspection(ctx context.Context, by access.Actor, company string, use inspection.Use) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return v.logInspection(ctx, loggedUse{Use: use})
+		return v.logInspection(ctx, by, loggedUse{Use: use})
 	})
 }
 
-func (v *companyView) logInspection(ctx context.Context, use loggedUse) error {
+func (v *companyView) logInspection(ctx context.Context, by access.Actor, use loggedUse) error {
 	entry, err := change.EncodeDocument(inspectionAudit, use)
 	if err != nil {
 		return err
 	}
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: inspectionAudit, subject: inspectionAudit, document: entry})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: inspectionAudit, subject: inspectionAudit, document: entry})
 }

@@ -8,19 +8,12 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // ExportLayouts returns a company's saved CSV layouts.
 func (db *DB) ExportLayouts(ctx context.Context, home, company string) (all payroll.Layouts, err error) {
 	_, err = db.Document(ctx, home, company, change.LayoutsDocument, board.Look{Fresh: true}, &all)
 	return all, err
-}
-
-// PutExportLayout saves a layout, or removes it if l is nil, and returns all layouts.
-func (db *DB) PutExportLayout(ctx context.Context, company, id string, l *payroll.Layout) (all payroll.Layouts, err error) {
-	plan, err := db.operate(ctx, roster.Change{Company: company}, change.Layout{ID: id, Layout: l})
-	return plan.Layouts, err
 }
 
 const absenceKindsSQL = `SELECT a.kind FROM absences AS a WHERE HERE(a) GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT $4`

@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
@@ -72,7 +73,7 @@ func (db *DB) Where(ctx context.Context, company string) (m region.Move, err err
 // Flip makes a region the home of a company and returns the company's move. If the region is the home already, Flip
 // changes nothing. While an earlier move is still carrying rows, the only other target that Flip accepts is the region
 // that the company came from; any third region is refused with Conflict.
-func (db *DB) Flip(ctx context.Context, company string, to region.Name) (m region.Move, err error) {
+func (db *DB) Flip(ctx context.Context, by access.Actor, company string, to region.Name) (m region.Move, err error) {
 	if err := db.checkTables(ctx); err != nil {
 		return m, err
 	}
@@ -102,7 +103,7 @@ func (db *DB) Flip(ctx context.Context, company string, to region.Name) (m regio
 		m.From = m.Home
 		m.Home = to
 		m.Epoch++
-		return db.flip(ctx, tx, m)
+		return db.flip(ctx, by, tx, m)
 	})
 	return m, explainRegion(err, to)
 }
@@ -128,7 +129,7 @@ func lockCompany(ctx context.Context, tx pgx.Tx, company string) (region.Move, e
 	return m, err
 }
 
-func (db *DB) flip(ctx context.Context, tx pgx.Tx, m region.Move) error {
+func (db *DB) flip(ctx context.Context, by access.Actor, tx pgx.Tx, m region.Move) error {
 	if err := db.lockFence(ctx, tx, m); err != nil {
 		return err
 	}
@@ -150,7 +151,7 @@ func (db *DB) flip(ctx context.Context, tx pgx.Tx, m region.Move) error {
 			return fmt.Errorf("company %s from %s to %s: %w", m.Company, m.From, m.Home, err)
 		}
 	}
-	return writeAudit(ctx, tx, string(m.Home), m.Company, audited{action: "move", subject: fmt.Sprintf("from %s to %s", m.From, m.Home)})
+	return writeAudit(ctx, by, tx, string(m.Home), m.Company, audited{action: "move", subject: fmt.Sprintf("from %s to %s", m.From, m.Home)})
 }
 
 // errFence means that the company's row in homes contradicts its row in companies. The transaction is rolled back.

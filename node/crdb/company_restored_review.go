@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -175,7 +176,7 @@ func (db *DB) withReviews(ctx context.Context, company string, do func(context.C
 }
 
 // ConfirmReview implements store.Store.
-func (db *DB) ConfirmReview(ctx context.Context, company, employee string, done store.RestoreReview) error {
+func (db *DB) ConfirmReview(ctx context.Context, by access.Actor, company, employee string, done store.RestoreReview) error {
 	if due, err := db.DueReview(ctx, company, employee); err != nil || due.RestoredAt.IsZero() {
 		return err
 	}
@@ -185,15 +186,15 @@ func (db *DB) ConfirmReview(ctx context.Context, company, employee string, done 
 			return punch.Errorf(punch.Conflict, "the latest restore was at %s; review the access after that restore", due.RestoredAt.Format(time.RFC3339Nano))
 		}
 		if !r.IsOwner(employee) {
-			return v.putDocument(ctx, restoreReviewDocument, due)
+			return v.putDocument(ctx, by, restoreReviewDocument, due)
 		}
-		if err := v.putEmployeeDocument(ctx, employee, restoreReviewDocument, due); err != nil {
+		if err := v.putEmployeeDocument(ctx, by, employee, restoreReviewDocument, due); err != nil {
 			return err
 		}
 		if slices.ContainsFunc(r.Awaited(), func(o state.Owner) bool { return o.Employee != employee }) {
 			return nil
 		}
-		return v.finishReviews(ctx, r)
+		return v.finishReviews(ctx, by, r)
 	})
 }
 
@@ -203,7 +204,7 @@ func (db *DB) endWaitIfOver(ctx context.Context, company string) {
 		if !r.Over() {
 			return nil
 		}
-		return v.finishReviews(ctx, r)
+		return v.finishReviews(ctx, access.Node, r)
 	})
 	if err != nil {
 		db.log.InfoContext(ctx, "the wait after a restore was not ended", "company", company, "error", err)
@@ -211,24 +212,24 @@ func (db *DB) endWaitIfOver(ctx context.Context, company string) {
 }
 
 // finishReviews records that no owner is left to ask.
-func (v *companyView) finishReviews(ctx context.Context, r *state.Reviews) error {
-	if err := v.putDocument(ctx, restoreReviewDocument, store.RestoreReview{RestoredAt: r.Restore()}); err != nil {
+func (v *companyView) finishReviews(ctx context.Context, by access.Actor, r *state.Reviews) error {
+	if err := v.putDocument(ctx, by, restoreReviewDocument, store.RestoreReview{RestoredAt: r.Restore()}); err != nil {
 		return err
 	}
-	return v.deleteWait(ctx, "reviewed")
+	return v.deleteWait(ctx, by, "reviewed")
 }
 
-func (v *companyView) deleteWait(ctx context.Context, why string) error {
+func (v *companyView) deleteWait(ctx context.Context, by access.Actor, why string) error {
 	deleted, err := v.deleteDocument(ctx, restoreWaitDocument)
 	if err != nil || !deleted {
 		return err
 	}
 	v.tx.Queue(announceSQL, v.home, []string{v.company})
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: "restore", subject: why})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "restore", subject: why})
 }
 
 // ReleaseWebhooks implements store.Store.
-func (db *DB) ReleaseWebhooks(ctx context.Context, company string) (changed bool, err error) {
+func (db *DB) ReleaseWebhooks(ctx context.Context, by access.Actor, company string) (changed bool, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var wait state.Wait
 		if err := v.document(ctx, restoreWaitDocument, &wait); err != nil {
@@ -240,16 +241,16 @@ func (db *DB) ReleaseWebhooks(ctx context.Context, company string) (changed bool
 		}
 		wait.WebhooksReleased = true
 		v.tx.Queue(announceSQL, v.home, []string{company})
-		return v.putDocument(ctx, restoreWaitDocument, wait)
+		return v.putDocument(ctx, by, restoreWaitDocument, wait)
 	})
 	return changed, err
 }
 
 // EndWait implements store.Store. The owners are still asked for their reviews.
-func (db *DB) EndWait(ctx context.Context, company string) (changed bool, err error) {
+func (db *DB) EndWait(ctx context.Context, by access.Actor, company string) (changed bool, err error) {
 	err = db.withReviews(ctx, company, func(ctx context.Context, v *companyView, r *state.Reviews) error {
 		changed = !r.Wait.RestoredAt.IsZero()
-		return v.deleteWait(ctx, "released by an operator")
+		return v.deleteWait(ctx, by, "released by an operator")
 	})
 	return changed, err
 }

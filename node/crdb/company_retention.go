@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -23,7 +24,7 @@ const (
 )
 
 // SetRetention sets the months for which a company keeps its dates. 0 means for ever. It deletes nothing.
-func (db *DB) SetRetention(ctx context.Context, company string, months int) error {
+func (db *DB) SetRetention(ctx context.Context, by access.Actor, company string, months int) error {
 	if months != 0 && (months < MinRetention || months > MaxRetention) {
 		return punch.InvalidField("months", "must be %d to %d, or 0 for no limit, is %d", MinRetention, MaxRetention, months)
 	}
@@ -35,7 +36,7 @@ func (db *DB) SetRetention(ctx context.Context, company string, months int) erro
 		if err != nil {
 			return err
 		}
-		return writeAudit(ctx, v.tx, v.home, v.company, audited{
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{
 			action: string(timesheet.ChangeRetention), subject: "(months)", document: fmt.Sprintf(`{"months":%d}`, months),
 		})
 	})
@@ -69,7 +70,7 @@ type Retained struct {
 // It first carries leave and flexitime balances forward, because they depend on days that are about to go. It then
 // records the first date that is kept, so that folds cannot write earlier dates again, and deletes the expired rows table
 // by table. Each batch holds the company's lock, so it delays folds but not punches.
-func (db *DB) ApplyRetention(ctx context.Context, company string, today attendance.Date, dry bool) (r Retained, err error) {
+func (db *DB) ApplyRetention(ctx context.Context, by access.Actor, company string, today attendance.Date, dry bool) (r Retained, err error) {
 	r.Removed = Rows{}
 	if !dry {
 		if err := db.permit(ctx, company, state.Delete); err != nil {
@@ -116,7 +117,7 @@ func (db *DB) ApplyRetention(ctx context.Context, company string, today attendan
 	if err := db.expireSessions(ctx, company, r.KeptFrom); err != nil {
 		return r, fmt.Errorf("table sessions: %w", err)
 	}
-	return r, db.expireLeavers(ctx, company, &r)
+	return r, db.expireLeavers(ctx, by, company, &r)
 }
 
 // begin computes the first date that is kept and, unless dry is set, records it so that folds no longer write earlier
@@ -205,7 +206,7 @@ func (db *DB) expire(ctx context.Context, company string, t companyTable, keptFr
 
 // expireLeavers removes the employees that leaversSQL finds from the roster, and then records the result of the whole
 // retention in the audit log.
-func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) error {
+func (db *DB) expireLeavers(ctx context.Context, by access.Actor, company string, r *Retained) error {
 	for more := true; more; {
 		var done Rows
 		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
@@ -226,7 +227,7 @@ func (db *DB) expireLeavers(ctx context.Context, company string, r *Retained) er
 		return err
 	}
 	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return writeAudit(ctx, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeRetention), subject: "(expired)", document: string(document)})
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeRetention), subject: "(expired)", document: string(document)})
 	})
 }
 

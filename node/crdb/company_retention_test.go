@@ -20,17 +20,17 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 		today := attendance.DateOf(time.Now().UTC())
 		s.record(l.company, "ben", punch.In, time.Now().Add(-time.Hour))
 		s.rebuild(l.company, today-1, today)
-		if r, err := s.ApplyRetention(s.ctx, l.company, today+400, false); err != nil || r.Months != 0 || len(r.Removed) != 0 {
+		if r, err := s.ApplyRetention(s.ctx, anOperator, l.company, today+400, false); err != nil || r.Months != 0 || len(r.Removed) != 0 {
 			t.Fatalf("a company without a retention lost %+v, %v", r, err)
 		}
-		if err := s.SetRetention(s.ctx, l.company, 13); err != nil {
+		if err := s.SetRetention(s.ctx, anOperator, l.company, 13); err != nil {
 			t.Fatal(err)
 		}
 		open := timesheet.Period{Name: "p0", From: l.date - 10, To: l.date - 1, ChangedBy: "boss"}
 		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open, ""); err != nil {
 			t.Fatal(err)
 		}
-		if r, err := s.ApplyRetention(s.ctx, l.company, today+400, false); err != nil || r.KeptFrom != open.From || r.Removed["days"] != 0 {
+		if r, err := s.ApplyRetention(s.ctx, anOperator, l.company, today+400, false); err != nil || r.KeptFrom != open.From || r.Removed["days"] != 0 {
 			t.Errorf("an open period lost %+v, %v", r, err)
 		}
 		open.Closed = true
@@ -41,18 +41,18 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 		s.exec(`UPDATE punches SET recorded_at = punched_at WHERE company_id = $1`, l.company)
 		s.exec(`UPDATE changes SET changed_at = changed_at - interval '100 days' WHERE company_id = $1 AND seq < 5`, l.company)
 		later := attendance.DateOf(today.Time().AddDate(0, 13, -5))
-		plan, err := s.ApplyRetention(s.ctx, l.company, later, true)
+		plan, err := s.ApplyRetention(s.ctx, anOperator, l.company, later, true)
 		if err != nil || plan.Removed["punches"] != 6 || plan.Removed["changes"] != 4 || plan.Removed["employees"] != 1 {
 			t.Fatalf("a dry run counts %+v, %v", plan, err)
 		}
 		if n := s.count(`SELECT count(*) FROM punches WHERE company_id = $1`, l.company); n != 7 {
 			t.Fatalf("a dry run left %d punches, want 7", n)
 		}
-		done, err := s.ApplyRetention(s.ctx, l.company, later, false)
+		done, err := s.ApplyRetention(s.ctx, anOperator, l.company, later, false)
 		if err != nil || done.KeptFrom != plan.KeptFrom || done.Removed["punches"] != 6 || done.Removed["days"] != plan.Removed["days"] {
 			t.Fatalf("removed %+v, %v; the dry run counted %+v", done, err, plan)
 		}
-		again, err := s.ApplyRetention(s.ctx, l.company, later, false)
+		again, err := s.ApplyRetention(s.ctx, anOperator, l.company, later, false)
 		maps.DeleteFunc(again.Removed, func(_ string, n int) bool { return n == 0 })
 		if err != nil || len(again.Removed) != 0 {
 			t.Errorf("a second run removed %+v, %v", again, err)
@@ -70,7 +70,7 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 				t.Errorf("a rebuild after the retention from %s on wrote %+v", first, p)
 			}
 		}
-		if r, err := s.ApplyRetention(s.ctx, l.company, later, false); err != nil || r.Removed["punches"]+r.Removed["days"] != 0 {
+		if r, err := s.ApplyRetention(s.ctx, anOperator, l.company, later, false); err != nil || r.Removed["punches"]+r.Removed["days"] != 0 {
 			t.Errorf("the retention removed %+v of yesterday, %v", r, err)
 		}
 		if n := s.count(`SELECT count(*) FROM days WHERE company_id = $1 AND work_date >= $2`, l.company, done.KeptFrom.Time()); n == 0 {
@@ -94,11 +94,11 @@ func TestEmptyDaysAfterADepartureKeepNobody(t *testing.T) {
 		s.rebuild(company, date, date+2)
 		s.exec(`UPDATE employees SET active_to = $2 WHERE company_id = $1`, company, (date - 800).Time())
 		s.rebuild(company, date, date+2)
-		if err := s.SetRetention(s.ctx, company, 13); err != nil {
+		if err := s.SetRetention(s.ctx, anOperator, company, 13); err != nil {
 			t.Fatal(err)
 		}
 		for _, dry := range []bool{true, false} {
-			if r, err := s.ApplyRetention(s.ctx, company, date+3, dry); err != nil || r.Removed["employees"] != 1 || r.Removed["days"] != 3 {
+			if r, err := s.ApplyRetention(s.ctx, anOperator, company, date+3, dry); err != nil || r.Removed["employees"] != 1 || r.Removed["days"] != 3 {
 				t.Errorf("dry %t: removed %v (%v), want lea and her three days; ben has punched", dry, r.Removed, err)
 			}
 		}

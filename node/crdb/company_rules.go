@@ -25,7 +25,7 @@ func (db *DB) WorkSheet(ctx context.Context, home region.Name, work timesheet.Wo
 	return db.readSheet(ctx, home, work, loadAll(func(string) string { return "" }), true)
 }
 
-// Settings implements roster.Store. A company without settings has the default ones in its time zone.
+// Settings implements rosterfile.Store. A company without settings has the default ones in its time zone.
 func (db *DB) Settings(ctx context.Context, company string) (list []attendance.Settings, err error) {
 	list, err = store.Memoized(ctx, settingsKey(company), func() (list []attendance.Settings, err error) {
 		err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {

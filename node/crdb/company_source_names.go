@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 )
 
 // sourceNamesDocument maps the ids of kiosks and terminals, which cannot have spaces or accents, to display names.
@@ -16,7 +17,7 @@ func (db *DB) SourceNames(ctx context.Context, home, company string, look board.
 }
 
 // NameSource stores the name of a source, or forgets it if name is empty.
-func (db *DB) NameSource(ctx context.Context, company, source, name string) error {
+func (db *DB) NameSource(ctx context.Context, by access.Actor, company, source, name string) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		names := make(map[string]string)
 		if err := v.document(ctx, sourceNamesDocument, &names); err != nil || names[source] == name {
@@ -26,6 +27,6 @@ func (db *DB) NameSource(ctx context.Context, company, source, name string) erro
 		if name == "" {
 			delete(names, source)
 		}
-		return v.putDocument(ctx, sourceNamesDocument, names)
+		return v.putDocument(ctx, by, sourceNamesDocument, names)
 	})
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
@@ -43,7 +43,7 @@ type Suspension struct {
 
 // Suspend makes all nodes refuse the company's punches, and returns the changed company. Devices keep the punches, and
 // reads go on. A suspended company gets the new end and reason.
-func (db *DB) Suspend(ctx context.Context, company string, s Suspension) (Company, error) {
+func (db *DB) Suspend(ctx context.Context, by access.Actor, company string, s Suspension) (Company, error) {
 	if !s.Until.IsZero() && !s.Until.After(time.Now()) {
 		return Company{}, punch.InvalidField("until", "must be in the future, is %s", s.Until.Format(time.RFC3339))
 	}
@@ -58,7 +58,7 @@ func (db *DB) Suspend(ctx context.Context, company string, s Suspension) (Compan
 		cut := punch.Microseconds(s.Until)
 		until = &cut
 	}
-	c, err := db.switchCompany(ctx, company, "suspension", unlessClosed(func(c *Switches) (changed bool) {
+	c, err := db.switchCompany(ctx, by, company, "suspension", unlessClosed(func(c *Switches) (changed bool) {
 		same := c.Suspended && c.Reason == s.Reason &&
 			(c.SuspendedUntil == nil) == (until == nil) && (until == nil || c.SuspendedUntil.Equal(*until))
 		c.Suspended = true
@@ -73,8 +73,8 @@ func (db *DB) Suspend(ctx context.Context, company string, s Suspension) (Compan
 }
 
 // Resume ends the suspension of a company and returns the changed company.
-func (db *DB) Resume(ctx context.Context, company string) (Company, error) {
-	c, err := db.switchCompany(ctx, company, "suspension", unlessClosed((*Switches).resume))
+func (db *DB) Resume(ctx context.Context, by access.Actor, company string) (Company, error) {
+	c, err := db.switchCompany(ctx, by, company, "suspension", unlessClosed((*Switches).resume))
 	if err != nil {
 		return c, fmt.Errorf("resume company %s: %w", company, err)
 	}
@@ -101,11 +101,11 @@ func unlessClosed(change func(*Switches) (changed bool)) func(*Company) (bool, e
 
 // LimitRate sets how many punches a second each node takes from the company's devices. 0 removes the limit. It returns
 // the changed company.
-func (db *DB) LimitRate(ctx context.Context, company string, perSecond int) (Company, error) {
+func (db *DB) LimitRate(ctx context.Context, by access.Actor, company string, perSecond int) (Company, error) {
 	if perSecond < 0 || perSecond > MaxRateLimit {
 		return Company{}, punch.InvalidField("rate", "must be 1 to %d punches a second, or none, is %d", MaxRateLimit, perSecond)
 	}
-	c, err := db.switchCompany(ctx, company, "limit", unlessClosed(func(c *Switches) (changed bool) {
+	c, err := db.switchCompany(ctx, by, company, "limit", unlessClosed(func(c *Switches) (changed bool) {
 		changed = c.RateLimit != perSecond
 		c.RateLimit = perSecond
 		return changed
@@ -122,9 +122,8 @@ func (db *DB) LimitRate(ctx context.Context, company string, perSecond int) (Com
 // change therefore fails the fence, which makes that node read the company again. While the company is moving the epoch
 // must stay the same, because the move depends on it. Nodes then learn of the change when they refresh their directory,
 // within a minute.
-func (db *DB) switchCompany(ctx context.Context, company, action string, change func(*Company) (changed bool, _ error)) (c Company, err error) {
-	by := board.ActorOf(ctx).Name
-	if err := usertext.CheckLine("by", by, maxSwitchText); err != nil {
+func (db *DB) switchCompany(ctx context.Context, by access.Actor, company, action string, change func(*Company) (changed bool, _ error)) (c Company, err error) {
+	if err := usertext.CheckLine("by", by.Logged.Name, maxSwitchText); err != nil {
 		return c, err
 	}
 	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
@@ -149,10 +148,10 @@ func (db *DB) switchCompany(ctx context.Context, company, action string, change 
 		if err := execOne(ctx, tx, `UPDATE companies SET suspended = $2, suspended_until = $3, suspension_reason = $4,
 			rate_limit = nullif($5::int8, 0), switched_at = statement_timestamp(), switched_by = $6, epoch = $7, version = version + 1
 			WHERE company_id = $1`,
-			company, c.Suspended, c.SuspendedUntil, c.Reason, c.RateLimit, by, epoch); err != nil {
+			company, c.Suspended, c.SuspendedUntil, c.Reason, c.RateLimit, by.Logged.Name, epoch); err != nil {
 			return err
 		}
-		if err := writeAudit(ctx, tx, string(m.Home), company, audited{action: action, subject: c.Switches.state(action)}); err != nil {
+		if err := writeAudit(ctx, by, tx, string(m.Home), company, audited{action: action, subject: c.Switches.state(action)}); err != nil {
 			return err
 		}
 		c, err = oneCompany(ctx, tx, company)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -26,15 +27,19 @@ func TestEverySwitchClosesTheFence(t *testing.T) {
 			do   func() (Company, error)
 			home func(h region.Home) bool
 		}{
-			{"suspend", func() (Company, error) { return s.Suspend(as(s.ctx, "alice"), company, Suspension{Reason: "loop"}) },
+			{"suspend", func() (Company, error) {
+				return s.Suspend(s.ctx, access.Operator("alice"), company, Suspension{Reason: "loop"})
+			},
 				func(h region.Home) bool { return h.Suspended && h.SuspendedUntil.IsZero() && h.RateLimit == 0 }},
-			{"suspend until", func() (Company, error) { return s.Suspend(as(s.ctx, "alice"), company, Suspension{Until: until}) },
+			{"suspend until", func() (Company, error) {
+				return s.Suspend(s.ctx, access.Operator("alice"), company, Suspension{Until: until})
+			},
 				func(h region.Home) bool { return h.Suspended && h.SuspendedUntil.Equal(until) }},
-			{"limit", func() (Company, error) { return s.LimitRate(as(s.ctx, "bob"), company, 50) },
+			{"limit", func() (Company, error) { return s.LimitRate(s.ctx, access.Operator("bob"), company, 50) },
 				func(h region.Home) bool { return h.Suspended && h.RateLimit == 50 }},
-			{"resume", func() (Company, error) { return s.Resume(as(s.ctx, "alice"), company) },
+			{"resume", func() (Company, error) { return s.Resume(s.ctx, access.Operator("alice"), company) },
 				func(h region.Home) bool { return !h.Suspended && h.SuspendedUntil.IsZero() && h.RateLimit == 50 }},
-			{"no limit", func() (Company, error) { return s.LimitRate(as(s.ctx, "bob"), company, 0) },
+			{"no limit", func() (Company, error) { return s.LimitRate(s.ctx, access.Operator("bob"), company, 0) },
 				func(h region.Home) bool { return h.RateLimit == 0 }},
 		} {
 			stale := s.item(company, "us-east", "anna")
@@ -83,11 +88,11 @@ func TestSwitchesNameTheWrongField(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		suspend := func(v Suspension, by string) error {
-			_, err := s.Suspend(as(s.ctx, by), company, v)
+			_, err := s.Suspend(s.ctx, access.Operator(by), company, v)
 			return err
 		}
 		limit := func(n int) error {
-			_, err := s.LimitRate(as(s.ctx, "alice"), company, n)
+			_, err := s.LimitRate(s.ctx, access.Operator("alice"), company, n)
 			return err
 		}
 		for name, c := range map[string]struct {
@@ -107,9 +112,9 @@ func TestSwitchesNameTheWrongField(t *testing.T) {
 			}
 		}
 		for name, do := range map[string]func() (Company, error){
-			"suspend": func() (Company, error) { return s.Suspend(as(s.ctx, "alice"), "nowhere", Suspension{}) },
-			"resume":  func() (Company, error) { return s.Resume(as(s.ctx, "alice"), "nowhere") },
-			"limit":   func() (Company, error) { return s.LimitRate(as(s.ctx, "alice"), "nowhere", 1) },
+			"suspend": func() (Company, error) { return s.Suspend(s.ctx, access.Operator("alice"), "nowhere", Suspension{}) },
+			"resume":  func() (Company, error) { return s.Resume(s.ctx, access.Operator("alice"), "nowhere") },
+			"limit":   func() (Company, error) { return s.LimitRate(s.ctx, access.Operator("alice"), "nowhere", 1) },
 		} {
 			if _, err := do(); punch.CodeOf(err) != punch.UnknownCompany {
 				t.Errorf("%s an unknown company: %v", name, err)
@@ -137,11 +142,11 @@ func (s *testStore) mustFinish(m region.Move) {
 func TestMovingCompanyIsSuspendedWithoutANewEpoch(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
-		move, err := s.Flip(s.ctx, company, "eu-west")
+		move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}
-		c, err := s.Suspend(as(s.ctx, "alice"), company, Suspension{Reason: "flood"})
+		c, err := s.Suspend(s.ctx, access.Operator("alice"), company, Suspension{Reason: "flood"})
 		if err != nil || !c.Suspended || c.Epoch != move.Epoch || c.MovingFrom != "us-east" {
 			t.Fatalf("suspended during a move: %+v, %v, want epoch %d", c, err, move.Epoch)
 		}
@@ -149,7 +154,7 @@ func TestMovingCompanyIsSuspendedWithoutANewEpoch(t *testing.T) {
 			t.Errorf("the directory reads %+v, %v", home, err)
 		}
 		s.mustFinish(move)
-		c, err = s.Resume(as(s.ctx, "alice"), company)
+		c, err = s.Resume(s.ctx, access.Operator("alice"), company)
 		if err != nil || c.Suspended || c.Epoch != move.Epoch+1 || s.epochOfFence(company) != c.Epoch {
 			t.Errorf("resumed after the move: %+v, %v, want epoch %d", c, err, move.Epoch+1)
 		}
@@ -160,18 +165,18 @@ func TestMovingCompanyIsSuspendedWithoutANewEpoch(t *testing.T) {
 func TestMoveAndZoneKeepTheSwitches(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
-		if _, err := s.Suspend(as(s.ctx, "alice"), company, Suspension{Reason: "loop"}); err != nil {
+		if _, err := s.Suspend(s.ctx, access.Operator("alice"), company, Suspension{Reason: "loop"}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.LimitRate(as(s.ctx, "bob"), company, 7); err != nil {
+		if _, err := s.LimitRate(s.ctx, access.Operator("bob"), company, 7); err != nil {
 			t.Fatal(err)
 		}
-		move, err := s.Flip(s.ctx, company, "eu-west")
+		move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}
 		s.mustFinish(move)
-		c, err := s.SetZone(s.ctx, company, "Asia/Tokyo", true)
+		c, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", true)
 		if err != nil || !c.Suspended || c.Reason != "loop" || c.RateLimit != 7 || c.SwitchedBy != "bob" || c.HomeRegion != "eu-west" {
 			t.Errorf("after a move and a new time zone the company is %+v, %v", c, err)
 		}
@@ -181,10 +186,10 @@ func TestMoveAndZoneKeepTheSwitches(t *testing.T) {
 func TestSwitchedCompaniesAreFound(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		plain, suspended, limited := s.company("us-east"), s.company("us-east"), s.company("us-east")
-		if _, err := s.Suspend(as(s.ctx, "alice"), suspended, Suspension{}); err != nil {
+		if _, err := s.Suspend(s.ctx, access.Operator("alice"), suspended, Suspension{}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.LimitRate(as(s.ctx, "alice"), limited, 5); err != nil {
+		if _, err := s.LimitRate(s.ctx, access.Operator("alice"), limited, 5); err != nil {
 			t.Fatal(err)
 		}
 		list, err := s.SwitchedCompanies(s.ctx, 1000)

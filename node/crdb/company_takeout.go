@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/company/takeout"
 	"github.com/punchclock/punchclock/node/internal/days"
@@ -37,7 +38,7 @@ func takeoutRows(table string) int {
 }
 
 // BeginTakeout implements takeout.Store.
-func (db *DB) BeginTakeout(ctx context.Context, company string) (takeout.Head, error) {
+func (db *DB) BeginTakeout(ctx context.Context, by access.Actor, company string) (takeout.Head, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
 		return takeout.Head{}, err
@@ -57,7 +58,7 @@ func (db *DB) BeginTakeout(ctx context.Context, company string) (takeout.Head, e
 		if err := v.tx.Flush(ctx); err != nil {
 			return err
 		}
-		return writeAudit(ctx, v.tx, v.home, company, audited{action: "export", subject: "all data of the company"})
+		return writeAudit(ctx, by, v.tx, v.home, company, audited{action: "export", subject: "all data of the company"})
 	})
 	if err != nil {
 		return head, err

@@ -25,13 +25,13 @@ func TestCompanies(t *testing.T) {
 		}
 		c := Company{ID: id, Name: "Über & Söhne", HomeRegion: "ap-south", TimeZone: "Asia/Kolkata"}
 		for range 2 { // the second time changes nothing
-			if out, err := s.CreateCompanies(s.ctx, []Company{c}); err != nil || out[0] != nil {
+			if out, err := s.CreateCompanies(s.ctx, anOperator, []Company{c}); err != nil || out[0] != nil {
 				t.Fatalf("create: %v, %v", out, err)
 			}
 		}
 		other := c
 		other.HomeRegion = "us-east"
-		if out, err := s.CreateCompanies(s.ctx, []Company{other}); err != nil || punch.CodeOf(out[0]) != punch.Conflict {
+		if out, err := s.CreateCompanies(s.ctx, anOperator, []Company{other}); err != nil || punch.CodeOf(out[0]) != punch.Conflict {
 			t.Fatalf("create with another home: %v, %v", out, err)
 		}
 		home, err := s.Home(s.ctx, id)

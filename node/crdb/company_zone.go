@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/punch"
@@ -21,8 +22,8 @@ import (
 // SetZone raises the epoch, both in the company's row and in the fence. A node whose directory still has the old zone
 // therefore cannot store a punch: the fence answers NotHome, and the node reads the company again. SetZone refuses a
 // company that is moving with Conflict, because the move depends on the epoch.
-func (db *DB) SetZone(ctx context.Context, company, name string, rebuild bool) (c Company, err error) {
-	request := &change.Request{Change: roster.Change{Company: company, Rebuild: rebuild}, By: operator(ctx)}
+func (db *DB) SetZone(ctx context.Context, by access.Actor, company, name string, rebuild bool) (c Company, err error) {
+	request := &change.Request{Change: roster.Change{Company: company, Rebuild: rebuild}, By: by}
 	if _, err := request.Needs(change.CompanyZone(name)); err != nil {
 		return c, err
 	}

@@ -33,7 +33,7 @@ func TestSetZone(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		set, err := s.SetZone(s.ctx, company, "Asia/Tokyo", true)
+		set, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", true)
 		if err != nil || set.TimeZone != "Asia/Tokyo" || set.Epoch != was.Epoch+1 || set.HomeRegion != "us-east" {
 			t.Fatalf("the company is %+v, %v", set, err)
 		}
@@ -51,7 +51,7 @@ func TestSetZone(t *testing.T) {
 			t.Errorf("a retry of a punch from before: %+v, want its receipt with the zone %s", again, before.Zone)
 		}
 
-		if same, err := s.SetZone(s.ctx, company, "Asia/Tokyo", true); err != nil || same != set {
+		if same, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", true); err != nil || same != set {
 			t.Errorf("the same zone again: %+v, %v, want %+v", same, err, set)
 		}
 		for name, c := range map[string]struct {
@@ -61,20 +61,20 @@ func TestSetZone(t *testing.T) {
 			"an unknown company": {"nowhere", "UTC", punch.UnknownCompany},
 			"an unknown zone":    {company, "Mars/Base", punch.Invalid},
 		} {
-			if _, err := s.SetZone(s.ctx, c.company, c.zone, true); punch.CodeOf(err) != c.code {
+			if _, err := s.SetZone(s.ctx, anOperator, c.company, c.zone, true); punch.CodeOf(err) != c.code {
 				t.Errorf("%s: %v, want %s", name, err, c.code)
 			}
 		}
 
-		move, err := s.Flip(s.ctx, company, "eu-west")
+		move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetZone(s.ctx, company, "UTC", true); punch.CodeOf(err) != punch.Conflict {
+		if _, err := s.SetZone(s.ctx, anOperator, company, "UTC", true); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("while the company moves: %v, want a conflict", err)
 		}
 		s.mustFinish(move)
-		if set, err := s.SetZone(s.ctx, company, "UTC", true); err != nil || set.Epoch != move.Epoch+1 || set.HomeRegion != "eu-west" {
+		if set, err := s.SetZone(s.ctx, anOperator, company, "UTC", true); err != nil || set.Epoch != move.Epoch+1 || set.HomeRegion != "eu-west" {
 			t.Errorf("after the move: %+v, %v", set, err)
 		}
 	})
@@ -91,10 +91,10 @@ func TestAZoneReachesOldDaysOnlyWithARebuild(t *testing.T) {
 		r.wantPending("anna 1970-01-01 2199-12-31")
 		s.record(company, "anna", punch.In, at("08:00"))
 
-		if _, err := s.SetZone(s.ctx, company, "Asia/Tokyo", false); punch.CodeOf(err) != punch.Conflict {
+		if _, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", false); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("another zone of the company: %v, want a conflict", err)
 		}
-		if _, err := s.SetZone(s.ctx, company, "Asia/Seoul", true); err != nil {
+		if _, err := s.SetZone(s.ctx, anOperator, company, "Asia/Seoul", true); err != nil {
 			t.Fatal(err)
 		}
 		r.wantPending(" 1970-01-01 2199-12-31")
@@ -109,7 +109,7 @@ func TestAZoneReachesOldDaysOnlyWithARebuild(t *testing.T) {
 		if _, err := r.db.SaveSettings(s.ctx, r.change, []attendance.Settings{attendance.DefaultSettings("UTC")}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetZone(s.ctx, company, "Asia/Tokyo", false); err != nil {
+		if _, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", false); err != nil {
 			t.Errorf("days have the zone of the settings, so none changes: %v", err)
 		}
 	})

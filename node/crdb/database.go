@@ -116,7 +116,6 @@ type DB struct {
 	Engine  Engine
 	Version string // the version string that the server reports
 
-	appHandle
 	rules         *storedrules.Cache
 	cfg           Config
 	log           *slog.Logger
@@ -153,7 +152,6 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	}
 
 	db := &DB{cfg: cfg, log: deps.Log, refusalLog: rate.Sometimes{Interval: time.Minute}}
-	db.appHandle = store.NewHandle(db, db)
 	db.rules = storedrules.NewCache()
 	db.transactions = fairshare.NewShares(connectionsPerCompany)
 	db.queries = fairshare.NewShares(connectionsPerCompany)

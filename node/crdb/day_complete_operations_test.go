@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -63,7 +64,7 @@ func (w *week) wantAmong(responses []string, right ...string) {
 func (w *week) move(operator *DB, path string) {
 	var meanwhile []string
 	for _, to := range []region.Name{"eu-west", "us-east"} {
-		m, err := operator.Flip(w.ctx, w.id, to)
+		m, err := operator.Flip(w.ctx, anOperator, w.id, to)
 		w.check(err)
 		stop := w.dice.IntN(12)
 		for batch, done := 0, false; !done; batch++ {
@@ -100,7 +101,7 @@ func (w *week) restore(operator *DB, path string) {
 	w.check(err)
 	meanwhile = append(meanwhile, w.readIfComplete(path)...)
 	w.punch("anna", punch.Out, lost)
-	w.check(operator.RetireSource(w.ctx, w.id, store.RestoreSource, false))
+	w.check(operator.RetireSource(w.ctx, anOperator, w.id, store.RestoreSource, false))
 	w.wantAmong(meanwhile, w.compare(path))
 	// Later companies of this database are to be as in one that was never restored.
 	w.exec(`DELETE FROM controls WHERE name <> $1`, upgradeControl)
@@ -108,9 +109,9 @@ func (w *week) restore(operator *DB, path string) {
 
 func (w *week) expire(operator *DB, path string) {
 	right := []string{w.compare(path)}
-	w.check(operator.SetRetention(w.ctx, w.id, MinRetention))
+	w.check(operator.SetRetention(w.ctx, anOperator, w.id, MinRetention))
 	meanwhile := w.interrupt("retention", path, func(ctx context.Context) error {
-		_, err := operator.ApplyRetention(ctx, w.id, w.today, false)
+		_, err := operator.ApplyRetention(ctx, anOperator, w.id, w.today, false)
 		// Retention first moves the opening balances, as a manager could. Until it deletes, a rebuild gives the right answer.
 		if w.count(`SELECT count(*) FROM erasures WHERE company_id = $1 AND kept_from > $2`, w.id, w.monday.Time()) == 0 {
 			right = append(right, w.compare(path))
@@ -124,7 +125,7 @@ func (w *week) erasePerson(operator *DB, path string) {
 	w.send("POST /v1/roster/employees?rebuild=1", `[{"employee":"anna","active_to":"%s"}]`, w.monday+10)
 	before := w.compare(path)
 	meanwhile := w.interrupt("the erasure of Anna", path, func(ctx context.Context) error {
-		_, err := operator.EraseEmployee(ctx, w.id, "anna", "asked")
+		_, err := operator.EraseEmployee(ctx, anOperator, w.id, "anna", "asked")
 		if punch.CodeOf(err) == punch.NotFound { // the interrupted call has just finished
 			return nil
 		}
@@ -137,7 +138,7 @@ func (w *week) eraseCompany(operator *DB, path string) {
 	before := w.compare(path)
 	w.closeLongAgo(operator, w.id)
 	meanwhile := w.interrupt("the erasure of the company", path, func(ctx context.Context) error {
-		return operator.EraseCompany(as(ctx, "ops"), w.id, func(string, int) {})
+		return operator.EraseCompany(ctx, access.Operator("ops"), w.id, func(string, int) {})
 	})
 	w.wantAmong(append(meanwhile, w.readIfComplete(path)...), before)
 	w.wantNoRows(w.id)
@@ -146,7 +147,7 @@ func (w *week) eraseCompany(operator *DB, path string) {
 // closeLongAgo closes a company, and moves its closing and its punches into the past, so that it can be erased.
 func (s *testStore) closeLongAgo(operator *DB, company string) {
 	s.tb.Helper()
-	s.must(operator.CloseCompany(as(s.ctx, "ops"), company))
+	s.must(operator.CloseCompany(s.ctx, access.Operator("ops"), company))
 	long := time.Now().Add(-state.Grace - time.Hour)
 	s.exec(`UPDATE companies SET switched_at = $2 WHERE company_id = $1`, company, long)
 	s.exec(`UPDATE punches SET recorded_at = $2 WHERE company_id = $1`, company, long.Add(-time.Hour))

@@ -137,7 +137,7 @@ func newWeek(api *tripsAPI, seed int) *week {
 	w.monday = w.today - attendance.Date(w.today.Time().Weekday()-time.Monday) - []attendance.Date{63, 14, 63, 14, 63, 14, 63, 434, 63}[seed%9]
 	zone := []string{"UTC", "Asia/Tokyo", "Pacific/Honolulu", "Pacific/Kiritimati", "America/Lima"}[seed%5]
 	w.offset = time.Duration([]int{0, 9, -10, 14, -5}[seed%5]) * time.Hour
-	_, err := w.CreateCompanies(w.ctx, []Company{{ID: w.id, Name: "x", HomeRegion: "us-east", TimeZone: zone}})
+	_, err := w.CreateCompanies(w.ctx, anOperator, []Company{{ID: w.id, Name: "x", HomeRegion: "us-east", TimeZone: zone}})
 	w.check(err)
 	w.values["company"], w.values["first"], w.values["last"] = w.id, (w.monday + 1).String(), (w.monday + 3).String()
 

@@ -64,17 +64,6 @@ func (s *scannedCorrection) entry() timesheet.Entry {
 	return e
 }
 
-// AddCorrection stores a correction, as accepted or as requested, and queues its dates to be folded. It sets MadeAt
-// itself. employee is empty for a correction that shifts the times of all punches of a source. A correction with a known
-// id is a replay if its content is equal, and a Conflict otherwise. NotHome means that the company has another home, and
-// Unavailable that it is moving.
-func (db *DB) AddCorrection(
-	ctx context.Context, home region.Name, company, employee string, c attendance.Correction,
-) (entry timesheet.Entry, replayed bool, err error) {
-	plan, err := db.operateAt(ctx, home, company, change.Correction{Employee: employee, Correction: c})
-	return plan.Correction, err == nil && len(plan.Corrections) == 0, err
-}
-
 // loadCorrections reads the corrections that a change needs. It follows their targets until it reaches a punch or the end,
 // and each link of that chain costs a round trip.
 func (l *factLoader) loadCorrections(ctx context.Context, n *change.Needs) error {
@@ -155,15 +144,6 @@ func findCorrection(ctx context.Context, v *companyView, id attendance.ID) (time
 		return timesheet.Entry{}, err
 	}
 	return pgx.CollectOneRow(rows, scanCorrection)
-}
-
-// DecideCorrection stores a manager's decision about a request. The same decision again is a replay; another one is a
-// Conflict, because payroll may have seen the first. NotFound means that there is no such request.
-func (db *DB) DecideCorrection(
-	ctx context.Context, home region.Name, company string, d timesheet.Decision,
-) (entry timesheet.Entry, replayed bool, err error) {
-	plan, err := db.operateAt(ctx, home, company, change.CorrectionDecision(d))
-	return plan.Correction, err == nil && len(plan.Corrections) == 0, err
 }
 
 // addPending queues dates of an employee to be folded again. An empty employee means everyone.

@@ -79,7 +79,7 @@ func TestDecisionsAreReadWhileTheCompanyMoves(t *testing.T) {
 
 func (s *testStore) moveReading(t *testing.T, company string, ids []attendance.ID, date attendance.Date, want decisions) {
 	t.Helper()
-	m, err := s.Flip(s.ctx, company, "eu-west")
+	m, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -183,8 +183,8 @@ func TestABaselineOutlivesTheFoldsThatOvertakeIt(t *testing.T) {
 func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 	longAgo := time.Now().AddDate(-3, 0, 0)
 	retain := func(c *largeCompany) {
-		c.must(c.SetRetention(c.ctx, c.id, MinRetention))
-		_, err := c.ApplyRetention(c.ctx, c.id, c.today, false)
+		c.must(c.SetRetention(c.ctx, anOperator, c.id, MinRetention))
+		_, err := c.ApplyRetention(c.ctx, anOperator, c.id, c.today, false)
 		c.must(err)
 	}
 	for name, write := range map[string]func(*largeCompany){
@@ -204,14 +204,14 @@ func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 			c.employ("idle-1", time.Time{}, time.Now().Add(-time.Minute))
 			c.employ("ben", time.Time{}, time.Time{})
 			c.wantCounts("before the erasure", c.today-1)
-			_, err := c.EraseEmployee(c.ctx, c.id, "idle-1", "asked for it")
+			_, err := c.EraseEmployee(c.ctx, anOperator, c.id, "idle-1", "asked for it")
 			c.must(err)
 		},
 		"an interrupted erasure ends after the id has returned": func(c *largeCompany) {
 			c.employ("idle-1", time.Time{}, time.Now().Add(-time.Minute))
 			c.fold("idle-1")
 			c.must(c.withCompanyLock(c.ctx, controlLane, c.id, func(ctx context.Context, v *companyView, lock sheetLock) error {
-				_, err := beginErasure(ctx, v, lock, "idle-1", "asked for it")
+				_, err := beginErasure(ctx, anOperator, v, lock, "idle-1", "asked for it")
 				return err
 			}))
 			c.employee(c.id, c.home, "idle-1", "Another", "")
@@ -222,7 +222,7 @@ func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 		},
 		"an employee is added without a history": func(c *largeCompany) { c.employee(c.id, c.home, "ben", "Ben", "") },
 		"a move": func(c *largeCompany) {
-			move, err := c.Flip(c.ctx, c.id, "eu-west")
+			move, err := c.Flip(c.ctx, anOperator, c.id, "eu-west")
 			c.must(err)
 			c.home = "eu-west"
 			c.wantCounts("during the move", c.today-1)

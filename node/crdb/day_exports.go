@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
@@ -177,7 +178,7 @@ func (db *DB) ExportPunches(
 
 // AuditExport implements feed.ExportStore. It may run while the company is moving, because the entry is either written at
 // the new home or carried there by the move.
-func (db *DB) AuditExport(ctx context.Context, home string, q feed.ExportQuery) error {
+func (db *DB) AuditExport(ctx context.Context, by access.Actor, home string, q feed.ExportQuery) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		var epoch int64
 		err := tx.QueryRow(ctx, db.dialect(withLookupJoins(lockHomeSQL), lockHomeSQL), home, q.Company).Scan(&epoch)
@@ -187,7 +188,7 @@ func (db *DB) AuditExport(ctx context.Context, home string, q feed.ExportQuery) 
 		if err != nil {
 			return err
 		}
-		return writeAudit(ctx, tx, home, q.Company, audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", q.What, q.From, q.To)})
+		return writeAudit(ctx, by, tx, home, q.Company, audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", q.What, q.From, q.To)})
 	})
 }
 

@@ -87,7 +87,7 @@ func TestExportsReadEachRowOnce(t *testing.T) {
 			t.Error("another punch has not changed the ETag")
 		}
 		s.exec(`DELETE FROM punches WHERE company_id = $1 AND employee_id = 'late'`, company)
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, anOperator, company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		home = "eu-west"

@@ -55,13 +55,13 @@ func TestABalanceSurvivesClosingAndRetention(t *testing.T) {
 		}
 
 		open(date - 4) // two more dates, which the retention must fold before it removes them
-		must(nil, s.SetRetention(s.ctx, company, 24))
+		must(nil, s.SetRetention(s.ctx, anOperator, company, 24))
 		for range 2 {
-			must(s.ApplyRetention(s.ctx, company, date+735, false))
+			must(s.ApplyRetention(s.ctx, anOperator, company, date+735, false))
 			want("after retention", date+9, 100-14*9+8)
 		}
 		open(date - 4)
-		must(s.ApplyRetention(s.ctx, company, date+736, false))
+		must(s.ApplyRetention(s.ctx, anOperator, company, date+736, false))
 		if b := read(date + 9); b.Seconds != nil {
 			t.Errorf("an opening date among removed days gives %d s, want no balance", *b.Seconds)
 		}

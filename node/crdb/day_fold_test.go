@@ -261,7 +261,7 @@ func TestFoldsStopWhileTheCompanyMoves(t *testing.T) {
 		company := s.company(string(foldHome))
 		date, at := workday()
 		s.record(company, "anna", punch.In, at("08:00"))
-		m, err := s.Flip(s.ctx, company, "eu-west")
+		m, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -283,7 +283,7 @@ func TestFoldsStopWhileTheCompanyMoves(t *testing.T) {
 		if _, _, err := s.AddCorrection(s.ctx, foldHome, company, "anna", c); punch.CodeOf(err) != punch.NotHome {
 			t.Errorf("a correction at the old home: %v, want not home", err)
 		}
-		if _, err := s.Flip(s.ctx, company, m.From); err != nil { // back: its rows have never left
+		if _, err := s.Flip(s.ctx, anOperator, company, m.From); err != nil { // back: its rows have never left
 			t.Fatal(err)
 		}
 		s.awaitPolls()

@@ -114,7 +114,7 @@ func TestAMoveBetweenInAndOutLeavesOneSession(t *testing.T) {
 		date, at := workday()
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.rebuild(company, date, date)
-		m, err := s.Flip(s.ctx, company, "eu-west")
+		m, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}

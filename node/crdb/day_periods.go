@@ -1,7 +1,6 @@
 package crdb
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -21,17 +20,6 @@ const (
 	periodOpen   = "open"
 	periodClosed = "closed"
 )
-
-// SetPeriod declares, closes or opens a period, and returns it as stored. Its dates never change, and no two periods share
-// a date. It does not check whether the period is complete. The document is stored with the period and must be JSON, such
-// as the completeness at its closing. Opening a closed period queues its dates to be folded again.
-func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p timesheet.Period, document string) (timesheet.Period, error) {
-	plan, err := db.operateAt(ctx, home, company, change.Period{Period: p, Document: cmp.Or(document, "{}")})
-	if err != nil {
-		return p, err
-	}
-	return plan.Period.Period, nil
-}
 
 // queuePeriods reads what a change needs to know about periods.
 func (l *factLoader) queuePeriods(n *change.Needs) {

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -114,9 +115,9 @@ const exportedEmployee = "employee export"
 
 // ExportEmployee passes all rows about an employee to take, as JSON with the names of the columns. It reads one table
 // after the other. Credentials and their hashes stay out.
-func (db *DB) ExportEmployee(ctx context.Context, company, employee string, take func(table string, row jsontext.Value) error) error {
+func (db *DB) ExportEmployee(ctx context.Context, by access.Actor, company, employee string, take func(table string, row jsontext.Value) error) error {
 	if err := db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return writeAudit(ctx, v.tx, v.home, v.company, audited{action: exportedEmployee, subject: employee})
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: exportedEmployee, subject: employee})
 	}); err != nil {
 		return err
 	}

@@ -18,13 +18,13 @@ func TestAnEmployeeExportHasDevicesAndNoSecrets(t *testing.T) {
 		secret, err := m.MailSecret(m.ctx, m.id, "ana")
 		for role, device := range map[string]string{"manager": "iPhone", "kiosk": "iPad"} { // a kiosk is not a person
 			digest := "digest" + role + m.id
-			added := m.AddCode(m.ctx, digest, enrol.Session{Company: m.id, Role: role, Subject: "ana", CodeEnds: ends, Ends: ends})
+			added := m.AddCode(m.ctx, anOperator, digest, enrol.Session{Company: m.id, Role: role, Subject: "ana", CodeEnds: ends, Ends: ends})
 			_, begun := m.BeginSessionOn(m.ctx, digest, digest, device)
 			err = errors.Join(err, added, begun)
 		}
 		var file strings.Builder
-		if err := errors.Join(err, m.SetCalendarLink(m.ctx, m.id, "ana", "calendar-hash"),
-			m.ExportEmployee(m.ctx, m.id, "ana", func(_ string, row jsontext.Value) error { _, err := file.Write(row); return err })); err != nil {
+		if err := errors.Join(err, m.SetCalendarLink(m.ctx, anOperator, m.id, "ana", "calendar-hash"),
+			m.ExportEmployee(m.ctx, anOperator, m.id, "ana", func(_ string, row jsontext.Value) error { _, err := file.Write(row); return err })); err != nil {
 			t.Fatal(err)
 		}
 		for text, want := range map[string]bool{"iPhone": true, "iPad": false, secret: false, "calendar-hash": false, `"code"`: false, "digestmanager": false} {

@@ -24,7 +24,7 @@ func plans(t *testing.T, db *testStore) {
 			for i := range list {
 				list[i] = Company{ID: fmt.Sprintf("c%d", made+i), Name: "x", HomeRegion: regions[(made+i)%3], TimeZone: "UTC"}
 			}
-			if _, err := db.CreateCompanies(db.ctx, list); err != nil {
+			if _, err := db.CreateCompanies(db.ctx, anOperator, list); err != nil {
 				t.Fatal(err)
 			}
 		}

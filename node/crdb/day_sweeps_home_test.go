@@ -24,7 +24,7 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 			ids = append(ids, fmt.Sprint("shop", i))
 			list = append(list, Company{ID: ids[i], Name: "x", HomeRegion: string(foldHome), TimeZone: []string{"Asia/Tokyo", "America/Lima"}[i%2]})
 		}
-		if _, err := s.CreateCompanies(s.ctx, list); err != nil {
+		if _, err := s.CreateCompanies(s.ctx, anOperator, list); err != nil {
 			t.Fatal(err)
 		}
 		s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, changed_at) SELECT crdb_region, company_id, 'anna', '', now() FROM homes`)

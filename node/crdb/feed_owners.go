@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 )
 
@@ -86,7 +87,7 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 }
 
 // EditWebhook implements webhooks.Store.
-func (db *DB) EditWebhook(ctx context.Context, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
+func (db *DB) EditWebhook(ctx context.Context, by access.Actor, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
 	finalized := false
 	if r.Op == webhooks.Add {
 		// The table controls is GLOBAL, so it is read before the company is locked.
@@ -99,7 +100,7 @@ func (db *DB) EditWebhook(ctx context.Context, company string, r *webhooks.Reque
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var all []webhooks.Webhook
 		into(&all, scanWebhook, v.queue(companyWebhooksSQL))
-		if _, err := v.presentedSession(ctx); err != nil {
+		if _, err := v.presentedSession(ctx, by); err != nil {
 			return err
 		}
 		w, err = r.Decide(all, finalized)
@@ -114,7 +115,7 @@ func (db *DB) EditWebhook(ctx context.Context, company string, r *webhooks.Reque
 		if err != nil {
 			return err
 		}
-		return writeAudit(ctx, v.tx, v.home, company, audited{action: "webhook", subject: w.Name + " " + string(r.Op), document: string(document)})
+		return writeAudit(ctx, by, v.tx, v.home, company, audited{action: "webhook", subject: w.Name + " " + string(r.Op), document: string(document)})
 	})
 	return w, err
 }

@@ -24,7 +24,7 @@ func (s *testStore) idleWebhooks(from, to int) {
 		ids = append(ids, fmt.Sprintf("idle-%05d", i))
 		companies = append(companies, Company{ID: ids[len(ids)-1], Name: "x", HomeRegion: "us-east", TimeZone: "UTC"})
 	}
-	_, err := s.CreateCompanies(s.ctx, companies)
+	_, err := s.CreateCompanies(s.ctx, anOperator, companies)
 	s.must(err)
 	s.exec(`INSERT INTO timesheets (crdb_region, company_id, news_at) SELECT 'us-east', id, now() - interval '1 hour' FROM unnest($1::text[]) AS u (id)`, ids)
 	s.exec(`INSERT INTO webhooks (crdb_region, company_id, webhook, url, owner_url, secret, state, next_seq, changed_at, changed_by)
@@ -132,13 +132,13 @@ func TestAmongIdleWebhooksEveryChangeIsFound(t *testing.T) {
 		}
 		fold("08:00")
 		wantNews("a fold without a webhook", false)
-		next, err := s.AddWebhook(s.ctx, feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret})
+		next, err := s.AddWebhook(s.ctx, anOperator, feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret})
 		s.must(err)
 		wantNews("adding a webhook", true)
 		wantNews("an hour", false)
 		fold("09:00")
 		wantNews("a fold", true)
-		_, err = s.ReplayWebhook(s.ctx, company, "pay", 0)
+		_, err = s.ReplayWebhook(s.ctx, anOperator, company, "pay", 0)
 		s.must(err)
 		wantNews("a replay", true)
 

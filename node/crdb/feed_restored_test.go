@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -119,7 +120,7 @@ func theSameBackupIsRestoredTwice(t *testing.T, s *testStore, company string) {
 
 func aMovingCompanyIsRestored(t *testing.T, s *testStore, company string) {
 	s.change("us-east", company, 1, 3, "")
-	move, err := s.Flip(s.ctx, company, "eu-west")
+	move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +142,7 @@ func aMovingCompanyIsRestored(t *testing.T, s *testStore, company string) {
 func aRecreatedCompanyWaitsForTheRestore(t *testing.T, s *testStore, company string) {
 	operator := s.mustOpenForBackground(OperatorRole)
 	create := func(id string) store.Restore {
-		if _, err := operator.CreateCompanies(s.ctx, []Company{{ID: id, Name: id, HomeRegion: "eu-west", TimeZone: "Asia/Shanghai"}}); err != nil {
+		if _, err := operator.CreateCompanies(s.ctx, anOperator, []Company{{ID: id, Name: id, HomeRegion: "eu-west", TimeZone: "Asia/Shanghai"}}); err != nil {
 			t.Fatal(err)
 		}
 		restore, err := s.DB.Restore(s.ctx, "eu-west", id)
@@ -190,7 +191,7 @@ func aCompanyWithoutChangesIsRestored(t *testing.T, s *testStore, company string
 	}
 	operator := s.mustOpenForBackground(OperatorRole)
 	for range 2 {
-		if _, err := operator.CreateCompanies(s.ctx, []Company{{ID: "recreated", Name: "R", HomeRegion: "eu-west", TimeZone: "UTC"}}); err != nil {
+		if _, err := operator.CreateCompanies(s.ctx, anOperator, []Company{{ID: "recreated", Name: "R", HomeRegion: "eu-west", TimeZone: "UTC"}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -247,7 +248,7 @@ func webhooksPassLostChanges(t *testing.T, s *testStore, company string) {
 	r := mustReceive(t)
 	s.change("us-east", company, 1, 3, "anna")
 	for name, next := range map[string]int64{"behind": 3, "current": 4, "lost": 9} {
-		if _, err := s.AddWebhook(as(s.ctx, "me"), feed.Webhook{Company: company, Name: name, URL: r.URL, Secret: webhookSecret, NextSeq: next}); err != nil {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), feed.Webhook{Company: company, Name: name, URL: r.URL, Secret: webhookSecret, NextSeq: next}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -63,7 +64,7 @@ func TestChangesAreReadInOrderAndWithoutGaps(t *testing.T) {
 			t.Errorf("in an unknown region: %v, want not_home", err)
 		}
 		// A move has flipped the company and carried the changes 1 and 3 so far.
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, anOperator, company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		s.exec(`UPDATE changes SET crdb_region = 'eu-west' WHERE company_id = $1 AND seq IN (1, 3)`, company)
@@ -155,7 +156,7 @@ func TestWebhooksGetEachChangeInTheOrderOfItsEmployee(t *testing.T) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		company, r := s.company("us-east"), mustReceive(t)
 		s.change("us-east", company, 1, 3, "old")
-		if next, err := s.AddWebhook(as(s.ctx, "me"), feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret}); err != nil || next != 4 {
+		if next, err := s.AddWebhook(s.ctx, access.Operator("me"), feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret}); err != nil || next != 4 {
 			t.Fatalf("%d, %v; want the change after those that exist", next, err)
 		}
 		s.change("us-east", company, 4, 60, "")
@@ -192,7 +193,7 @@ func TestDeadLettersAreReplayed(t *testing.T) {
 		company, r := s.company("us-east"), mustReceive(t)
 		s.change("us-east", company, 1, 3, "anna")
 		w := feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret, NextSeq: 1}
-		if _, err := s.AddWebhook(as(s.ctx, "me"), w); err != nil {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), w); err != nil {
 			t.Fatal(err)
 		}
 		dead := []feed.Delivery{{Seq: 1, Employee: "anna", State: feed.Dead, Attempts: 16, NextAt: time.Now(), LastError: "the receiver answered 400"}}
@@ -208,11 +209,11 @@ func TestDeadLettersAreReplayed(t *testing.T) {
 		}
 		s.sender("us-east", company)
 		await(t, "the later changes have arrived", func() bool { return r.distinct() == 2 })
-		if n, err := s.ReplayWebhook(s.ctx, company, "pay", 0); err != nil || n != 1 {
+		if n, err := s.ReplayWebhook(s.ctx, anOperator, company, "pay", 0); err != nil || n != 1 {
 			t.Fatalf("%d, %v; want one dead delivery", n, err)
 		}
 		await(t, "the dead letter has arrived", func() bool { return r.distinct() == 3 })
-		if _, err := s.ReplayWebhook(s.ctx, company, "pay", 1); err != nil {
+		if _, err := s.ReplayWebhook(s.ctx, anOperator, company, "pay", 1); err != nil {
 			t.Fatal(err)
 		}
 		await(t, "all have arrived again under their ids", func() bool {
@@ -220,10 +221,10 @@ func TestDeadLettersAreReplayed(t *testing.T) {
 			defer r.mu.Unlock()
 			return len(r.ids) == 3 && len(r.accepted["anna"]) >= 6
 		})
-		if err := s.RemoveWebhook(s.ctx, company, "pay"); err != nil {
+		if err := s.RemoveWebhook(s.ctx, anOperator, company, "pay"); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.RemoveWebhook(s.ctx, company, "pay"); punch.CodeOf(err) != punch.NotFound {
+		if err := s.RemoveWebhook(s.ctx, anOperator, company, "pay"); punch.CodeOf(err) != punch.NotFound {
 			t.Errorf("removed twice: %v, want not_found", err)
 		}
 	})
@@ -234,10 +235,10 @@ func TestWebhooksRestDuringAMove(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		w := feed.Webhook{Company: company, Name: "pay", URL: "https://pay.example", Secret: webhookSecret, NextSeq: 1}
-		if _, err := s.AddWebhook(as(s.ctx, "me"), w); err != nil {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), w); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, anOperator, company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		s.awaitPolls()
@@ -250,7 +251,7 @@ func TestWebhooksRestDuringAMove(t *testing.T) {
 				t.Errorf("%s wrote: %v, want unavailable", home, err)
 			}
 		}
-		if _, err := s.AddWebhook(as(s.ctx, "me"), w); punch.CodeOf(err) != punch.Conflict {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), w); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("added: %v, want a conflict", err)
 		}
 		if list, err := s.ListWebhooks(s.ctx, company); err != nil || len(list) != 1 {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,7 +28,7 @@ func isNoRows(err error) bool { return errors.Is(err, pgx.ErrNoRows) }
 
 // changeWebhook runs do in a transaction in which the company is not moving, and writes the subject to the audit log. The
 // address of a webhook may contain a secret, so the log does not have it.
-func (db *DB) changeWebhook(ctx context.Context, company, subject string, do func(ctx context.Context, tx pgx.Tx, home string) error) error {
+func (db *DB) changeWebhook(ctx context.Context, by access.Actor, company, subject string, do func(ctx context.Context, tx pgx.Tx, home string) error) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		c, err := oneCompany(ctx, tx, company)
 		if err != nil {
@@ -43,15 +43,15 @@ func (db *DB) changeWebhook(ctx context.Context, company, subject string, do fun
 		if err := do(ctx, tx, c.HomeRegion); err != nil {
 			return err
 		}
-		return writeAudit(ctx, tx, c.HomeRegion, company, audited{action: "webhook", subject: subject})
+		return writeAudit(ctx, by, tx, c.HomeRegion, company, audited{action: "webhook", subject: subject})
 	})
 }
 
 // AddWebhook stores a webhook, or replaces its address and secret, and returns the number of the next change that it will
 // get. A new webhook starts at w.NextSeq or, if that is 0, at the company's next change. It does not replace an owner's
 // webhook.
-func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err error) {
-	err = db.changeWebhook(ctx, w.Company, w.Name+" added", func(ctx context.Context, tx pgx.Tx, home string) error {
+func (db *DB) AddWebhook(ctx context.Context, by access.Actor, w feed.Webhook) (next int64, err error) {
+	err = db.changeWebhook(ctx, by, w.Company, w.Name+" added", func(ctx context.Context, tx pgx.Tx, home string) error {
 		if err := execLater(ctx, tx, announceSQL, home, []string{w.Company}); err != nil {
 			return err
 		}
@@ -68,7 +68,7 @@ func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err e
 			VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, 'active', $6, statement_timestamp(), $7)
 			ON CONFLICT (crdb_region, company_id, webhook) DO UPDATE SET url = excluded.url, secret = excluded.secret,
 				state = 'active', old_secret = '', old_until = NULL, changed_at = excluded.changed_at, changed_by = excluded.changed_by
-			WHERE webhooks.url <> '' RETURNING next_seq`, home, w.Company, w.Name, w.URL, w.Secret, next, board.ActorOf(ctx).Name).Scan(&next)
+			WHERE webhooks.url <> '' RETURNING next_seq`, home, w.Company, w.Name, w.URL, w.Secret, next, by.Logged.Name).Scan(&next)
 		if isNoRows(err) {
 			return punch.Errorf(punch.Conflict, "an owner of company %s has added the webhook %s: choose another name, or remove it first", w.Company, w.Name)
 		}
@@ -80,12 +80,12 @@ func (db *DB) AddWebhook(ctx context.Context, w feed.Webhook) (next int64, err e
 // RotateWebhook gives a webhook a new secret. For the duration of overlap, deliveries are signed with the previous secret
 // too. A rotation during an overlap keeps the oldest secret as the previous one, because it is usually a retry, and the
 // receiver has never seen the secret in between.
-func (db *DB) RotateWebhook(ctx context.Context, w feed.Webhook, overlap time.Duration) error {
-	return db.changeWebhook(ctx, w.Company, w.Name+" rotated", func(ctx context.Context, tx pgx.Tx, home string) error {
+func (db *DB) RotateWebhook(ctx context.Context, by access.Actor, w feed.Webhook, overlap time.Duration) error {
+	return db.changeWebhook(ctx, by, w.Company, w.Name+" rotated", func(ctx context.Context, tx pgx.Tx, home string) error {
 		tag, err := tx.Exec(ctx, `UPDATE webhooks SET old_secret = CASE WHEN old_until > now() THEN old_secret ELSE secret END,
 				old_until = now() + $5::float8 * interval '1 second', secret = $4, changed_at = statement_timestamp(), changed_by = $6
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3`,
-			home, w.Company, w.Name, w.Secret, overlap.Seconds(), board.ActorOf(ctx).Name)
+			home, w.Company, w.Name, w.Secret, overlap.Seconds(), by.Logged.Name)
 		if err == nil && tag.RowsAffected() == 0 {
 			err = punch.Errorf(punch.NotFound, "company %s has no webhook %s", w.Company, w.Name)
 		}
@@ -95,7 +95,7 @@ func (db *DB) RotateWebhook(ctx context.Context, w feed.Webhook, overlap time.Du
 
 // DisableWebhook stops deliveries and keeps the webhook's position, unless its address has changed meanwhile.
 func (db *DB) DisableWebhook(ctx context.Context, w *feed.Webhook) error {
-	return db.changeWebhook(ctx, w.Company, w.Name+" answered 410", func(ctx context.Context, tx pgx.Tx, home string) error {
+	return db.changeWebhook(ctx, access.Node, w.Company, w.Name+" answered 410", func(ctx context.Context, tx pgx.Tx, home string) error {
 		_, err := tx.Exec(ctx, `UPDATE webhooks SET state = 'gone'
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3 AND (url = $4 OR owner_url = $4)`,
 			home, w.Company, w.Name, w.URL)
@@ -104,8 +104,8 @@ func (db *DB) DisableWebhook(ctx context.Context, w *feed.Webhook) error {
 }
 
 // RemoveWebhook removes a webhook and its deliveries.
-func (db *DB) RemoveWebhook(ctx context.Context, company, name string) error {
-	return db.changeWebhook(ctx, company, name+" removed", func(ctx context.Context, tx pgx.Tx, home string) error {
+func (db *DB) RemoveWebhook(ctx context.Context, by access.Actor, company, name string) error {
+	return db.changeWebhook(ctx, by, company, name+" removed", func(ctx context.Context, tx pgx.Tx, home string) error {
 		tag, err := tx.Exec(ctx, `DELETE FROM webhooks
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND webhook = $3`, home, company, name)
 		if err == nil && tag.RowsAffected() == 0 {
@@ -121,8 +121,8 @@ func (db *DB) RemoveWebhook(ctx context.Context, company, name string) error {
 
 // ReplayWebhook makes dead deliveries due again, each with its original number. If from is above 0, every change from
 // that number on is sent again. It also resumes a disabled webhook.
-func (db *DB) ReplayWebhook(ctx context.Context, company, name string, from int64) (dead int64, err error) {
-	err = db.changeWebhook(ctx, company, name+" replayed", func(ctx context.Context, tx pgx.Tx, home string) error {
+func (db *DB) ReplayWebhook(ctx context.Context, by access.Actor, company, name string, from int64) (dead int64, err error) {
+	err = db.changeWebhook(ctx, by, company, name+" replayed", func(ctx context.Context, tx pgx.Tx, home string) error {
 		if err := execLater(ctx, tx, announceSQL, home, []string{company}); err != nil {
 			return err
 		}

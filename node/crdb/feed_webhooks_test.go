@@ -13,6 +13,7 @@ import (
 	standard "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 )
 
 func TestTheStandardLibraryVerifiesWebhooksThroughARotation(t *testing.T) {
@@ -37,7 +38,7 @@ func TestTheStandardLibraryVerifiesWebhooksThroughARotation(t *testing.T) {
 		}))
 		defer server.Close()
 		w := feed.Webhook{Company: company, Name: "pay.v2", URL: server.URL, Secret: webhookSecret}
-		if _, err := s.AddWebhook(as(s.ctx, "me"), w); err != nil {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), w); err != nil {
 			t.Fatal(err)
 		}
 		for i, step := range []struct {
@@ -46,7 +47,7 @@ func TestTheStandardLibraryVerifiesWebhooksThroughARotation(t *testing.T) {
 			want    string
 		}{{lost, time.Hour, "lost old own-old"}, {next, time.Hour, "new old own-old"}, {next, 0, "new own-new"}} {
 			w.Secret = step.secret
-			if err := s.RotateWebhook(as(s.ctx, "me"), w, step.overlap); err != nil {
+			if err := s.RotateWebhook(s.ctx, access.Operator("me"), w, step.overlap); err != nil {
 				t.Fatal(err)
 			}
 			s.change("us-east", company, int64(i+1), int64(i+1), "anna")
@@ -67,7 +68,7 @@ func TestGoneDisablesAWebhookAndLosesNothing(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company, r := s.company("us-east"), mustReceive(t)
 		r.setRefuse(func(int64) int { return http.StatusGone })
-		if _, err := s.AddWebhook(as(s.ctx, "me"), feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret}); err != nil {
+		if _, err := s.AddWebhook(s.ctx, access.Operator("me"), feed.Webhook{Company: company, Name: "pay", URL: r.URL, Secret: webhookSecret}); err != nil {
 			t.Fatal(err)
 		}
 		s.change("us-east", company, 1, 2, "anna")
@@ -82,7 +83,7 @@ func TestGoneDisablesAWebhookAndLosesNothing(t *testing.T) {
 		}
 		s.change("us-east", company, 3, 4, "anna")
 		r.setRefuse(func(int64) int { return 0 })
-		if _, err := s.ReplayWebhook(s.ctx, company, "pay", 0); err != nil {
+		if _, err := s.ReplayWebhook(s.ctx, anOperator, company, "pay", 0); err != nil {
 			t.Fatal(err)
 		}
 		await(t, "all changes have arrived", func() bool { return r.distinct() == 4 })
@@ -96,11 +97,11 @@ func TestAWebhookWithWorkIsListedAsItIsNow(t *testing.T) {
 		s.change("us-east", company, 1, 3, "anna")
 		w := feed.Webhook{Company: company, URL: "https://pay.example", Secret: webhookSecret, NextSeq: 1}
 		for _, w.Name = range []string{"removed", "served"} {
-			s.must(errorOf(s.AddWebhook(as(s.ctx, "me"), w)))
+			s.must(errorOf(s.AddWebhook(s.ctx, access.Operator("me"), w)))
 		}
 		s.awaitPolls()
 		s.must(s.SaveDeliveries(s.ctx, "us-east", &w, 3, nil, nil))
-		s.must(s.RemoveWebhook(s.ctx, company, "removed"))
+		s.must(s.RemoveWebhook(s.ctx, anOperator, company, "removed"))
 
 		list, err := s.Webhooks(s.ctx, "us-east")
 		list = slices.DeleteFunc(list, func(w feed.WebhookState) bool { return w.Company != company })

@@ -1,7 +1,6 @@
 package crdb
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"slices"
@@ -78,8 +77,7 @@ func (v *companyView) insertRecords(ctx context.Context, by access.Actor, record
 	var ids [][16]byte
 	var authors, actions, subjects, kinds, listings, documents []string
 	id := newAuditID(ctx, v.home, v.company)
-	contextAuthor := history.AuthorOf(ctx)
-	author := cmp.Or(by.Person(), contextAuthor)
+	author := by.Person()
 	for _, r := range records {
 		document, err := json.Marshal(&r, json.Deterministic(true))
 		if err != nil {

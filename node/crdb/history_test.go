@@ -29,7 +29,7 @@ func (s *testStore) mustRecord(company string, by access.Actor, changes ...histo
 func TestTheAuditLogHasOldAndNewValues(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company, day, sick := s.company("us-east"), mustDate(t, "2026-03-02"), members{"kind": "sick"}
-		s.mustRecord(company, operator(s.ctx),
+		s.mustRecord(company, anOperator,
 			history.Event{Employee: "anna", Kind: "employees", Old: members{"name": "Anna", "team": "red"}, New: members{"name": "Anna", "team": ""}},
 			history.Event{Employee: "anna", Kind: "absences", From: day + 1, To: day + 1, New: sick},
 			history.Event{Employee: "anna", Kind: "absences", From: day, To: day, New: sick},
@@ -122,7 +122,7 @@ func TestAnImportBuriesAndHidesNothing(t *testing.T) {
 			}
 		}
 		check("us-east")
-		move, err := s.Flip(s.ctx, company, "eu-west")
+		move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		if err == nil {
 			_, err = s.CarryAttendance(s.ctx, move, 70)
 		}
@@ -181,13 +181,13 @@ func TestErasureCoversHistoryAndAccounts(t *testing.T) {
 		s.exec(entombSQL, "us-east", company, "erased-1", now, now, now, 0, "")
 		s.exec(entombSQL, "us-east", company, "yuri", time.Time{}, now, now, 0, "")
 		var export string
-		if err := s.ExportEmployee(s.ctx, company, "zelda", func(_ string, row jsontext.Value) error { export += string(row); return nil }); err != nil {
+		if err := s.ExportEmployee(s.ctx, anOperator, company, "zelda", func(_ string, row jsontext.Value) error { export += string(row); return nil }); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(export, "zelda-card") || !strings.Contains(export, "payroll:zelda") || strings.Contains(export, "carl") {
 			t.Errorf("the export lacks her history, or has a colleague's: %s", export)
 		}
-		if _, err := s.EraseEmployee(s.ctx, company, "zelda", "asked"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "zelda", "asked"); err != nil {
 			t.Fatal(err)
 		}
 		log := s.auditLog("us-east", company)

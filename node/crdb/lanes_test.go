@@ -11,7 +11,7 @@ func TestAFailureOfTheDatabaseNamesItsOperation(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		expired, cancel := context.WithDeadline(s.ctx, time.Now().Add(-time.Second))
 		defer cancel()
-		failures := map[string]error{"EndSession": s.EndSession(expired, "digest")}
+		failures := map[string]error{"EndSession": s.EndSession(expired, anOperator, "digest")}
 		_, failures["FindSessions"] = s.FindSessions(expired, []string{"digest"})
 		_, failures["Companies"] = s.Companies(expired, "us-east", "", 1)
 		_, failures["Home"] = s.Home(expired, "acme")

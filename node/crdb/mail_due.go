@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
 	"github.com/punchclock/punchclock/node/internal/notify"
@@ -173,7 +173,7 @@ func (db *DB) SwitchMailOn(ctx context.Context, home string, since, now time.Tim
 			ON CONFLICT (crdb_region, company_id, name) DO NOTHING RETURNING crdb_region, company_id)
 		INSERT INTO audit (crdb_region, company_id, done_at, audit_id, actor, role, action, subject, document)
 		SELECT crdb_region, company_id, statement_timestamp(), gen_random_uuid(), $5::text, $6::text, 'document', $3::text, $4::text FROM switched`
-	actor := board.ActorOf(ctx)
+	actor := access.Node.Logged
 	for page := range slices.Chunk(companies, companiesPerSwitch) {
 		if err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 			return execLater(ctx, tx, sql, home, page, mailDocument, document, actor.Name, actor.Role)

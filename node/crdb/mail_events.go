@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify"
 )
 
@@ -101,7 +102,7 @@ func (db *DB) OpenNotices(ctx context.Context, home, company string, now time.Ti
 		return err
 	})
 	if err == nil && isNew {
-		err = db.PutDocument(ctx, company, mailDocument, mailSwitch{now.UTC()})
+		err = db.PutDocument(ctx, access.Node, company, mailDocument, mailSwitch{now.UTC()})
 	}
 	if err == nil && len(c.Notices) > 0 {
 		c.Company, _, err = db.CompanyRules(ctx, home, company, board.Look{Fresh: true})

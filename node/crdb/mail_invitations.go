@@ -21,13 +21,6 @@ import (
 // mail.
 const reinviteAfter = notify.ReinviteAfter
 
-// InviteByMail queues invitations to be sent by e-mail. Each is an ordinary invitation, which is audited and can be
-// revoked, but its code is thrown away. RenewInvitations makes a new code just before the mail is sent, so the database
-// never holds a usable code.
-func (db *DB) InviteByMail(ctx context.Context, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
-	return db.InviteByMailAs(ctx, operator(ctx), home, in, now)
-}
-
 // InviteByMailAs is InviteByMail with the rights of an actor.
 //
 // A manager may have entered her own address on a colleague's record. So an invitation to an unconfirmed address signs in

@@ -60,7 +60,7 @@ func TestMailOfACompanyIsLimitedAndSuspended(t *testing.T) {
 		m.wantSent(0, 2, 2)
 		m.request("ben")
 		m.wantSent(30*time.Minute, 2, 1) // the request, which invitations do not hold up
-		_, err := m.Suspend(m.ctx, m.id, Suspension{Until: time.Now().Add(3 * time.Hour), Reason: "spam"})
+		_, err := m.Suspend(m.ctx, anOperator, m.id, Suspension{Until: time.Now().Add(3 * time.Hour), Reason: "spam"})
 		m.must(err)
 		m.wantSent(2*time.Hour, 2, 0)
 		m.wantSent(4*time.Hour, 2, 1)
@@ -87,7 +87,7 @@ func TestMailAboutANewDeviceIgnoresTheOptOut(t *testing.T) {
 		}
 		signIn("before mail was on")
 		m.expect()
-		m.must(m.SetMailPreference(m.ctx, m.id, "ana", notify.Preference{Off: true}))
+		m.must(m.SetMailPreference(m.ctx, anOperator, m.id, "ana", notify.Preference{Off: true}))
 		m.exec(`UPDATE employees SET zone = 'Asia/Tokyo' WHERE company_id = $1`, m.id)
 		signIn("Safari\non iPhone")
 		m.reads(m.expect("ana")["ana"], `new device.*\(Asia/Tokyo\) Safari on iPhone`, "Unsubscribe")

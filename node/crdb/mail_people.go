@@ -100,17 +100,17 @@ func (db *DB) MailSecret(ctx context.Context, company, employee string) (secret 
 			return err
 		}
 		secret = p.Secret
-		return v.putEmployeeDocument(ctx, employee, mailDocument, p)
+		return v.putEmployeeDocument(ctx, access.Node, employee, mailDocument, p)
 	})
 	return secret, err
 }
 
 // SetMailPreference stores what a person has chosen.
-func (db *DB) SetMailPreference(ctx context.Context, company, employee string, p notify.Preference) error {
+func (db *DB) SetMailPreference(ctx context.Context, by access.Actor, company, employee string, p notify.Preference) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := grantOf(ctx, v, employee); err != nil { // the employee may have been erased meanwhile
 			return err
 		}
-		return v.putEmployeeDocument(ctx, employee, mailDocument, p)
+		return v.putEmployeeDocument(ctx, by, employee, mailDocument, p)
 	})
 }

@@ -19,7 +19,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		apply := func(c change.Change) {
 			t.Helper()
-			_, err := m.DB.Apply(m.ctx, &change.Request{Change: roster.Change{Company: m.id}, By: operator(m.ctx)}, c)
+			_, err := m.DB.Apply(m.ctx, &change.Request{Change: roster.Change{Company: m.id}, By: anOperator}, c)
 			m.must(err)
 		}
 		date := attendance.DateOf(time.Now()) + 3
@@ -30,7 +30,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 		}
 		apply(change.RotaOptions{RotaOptions: settings.RotaOptions{Drafts: true, Sharing: true}})
 		m.expect()
-		m.must(m.SetMailPreference(m.ctx, m.id, "ben", notify.Preference{Off: true}))
+		m.must(m.SetMailPreference(m.ctx, anOperator, m.id, "ben", notify.Preference{Off: true}))
 		publish(9)
 		publish(10)
 		m.reads(m.expect("ana")["ana"], "Your shifts have changed.*10:00–17:00", "09:00")

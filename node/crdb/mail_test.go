@@ -164,7 +164,7 @@ func TestMailIsGroupedAndSentOnce(t *testing.T) {
 		m.reads(got["mia"], "Correction requested.*ANA.*BEN", "dentist")
 		m.reads(got["tom"], "ANA", "BEN")
 
-		m.must(m.SetMailPreference(m.ctx, m.id, "mia", notify.Preference{Off: true}))
+		m.must(m.SetMailPreference(m.ctx, anOperator, m.id, "mia", notify.Preference{Off: true}))
 		m.request("tom") // nobody is told of their own request
 		_, _, err := m.DecideCorrection(m.ctx, foldHome, m.id, timesheet.Decision{Correction: bens, Decision: attendance.Refused, Author: "mia", Reason: "no"})
 		m.must(err)
@@ -218,7 +218,7 @@ func TestMailToABadAddressHoldsUpNobody(t *testing.T) {
 func TestMailAboutAMissingPunchWaitsForEveryDevice(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		m.exec(`UPDATE companies SET time_zone = 'UTC' WHERE company_id = $1`, m.id)
-		m.must(m.PutDocument(m.ctx, m.id, mailDocument, mailSwitch{time.Now().Add(-notify.MaxAge)}))
+		m.must(m.PutDocument(m.ctx, anOperator, m.id, mailDocument, mailSwitch{time.Now().Add(-notify.MaxAge)}))
 		date := attendance.DateOf(time.Now().UTC().Add(-26 * time.Hour)) // its shift began 17 to 41 hours ago
 		start := date.Time().Add(9 * time.Hour)
 		schedule := strings.ReplaceAll(`{"schedule":"day","effective_from":"D","cycle_start":"D","cycle":[{"start":"09:00","end":"17:00"},null,null,null]}`, "D", date.String())
@@ -263,7 +263,7 @@ func TestMailedInvitationsKeepNoCodeAndCanBeRevoked(t *testing.T) {
 			_, err := m.InviteByMail(m.ctx, string(foldHome), in, now)
 			m.must(err)
 		}
-		_, err := m.EndSessions(m.ctx, m.id, "employee", "ben")
+		_, err := m.EndSessions(m.ctx, anOperator, m.id, "employee", "ben")
 		m.must(err)
 		m.exec(`UPDATE employees SET email = 'other@cafe.example' WHERE company_id = $1 AND employee_id = 'tom'`, m.id)
 		m.box.Stop()

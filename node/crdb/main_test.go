@@ -198,7 +198,7 @@ func (s *testStore) company(home string) string {
 func (s *testStore) companyWithID(id, home string) string {
 	s.tb.Helper()
 	c := Company{ID: id, Name: s.tb.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	outcomes, err := s.CreateCompanies(s.ctx, []Company{c})
+	outcomes, err := s.CreateCompanies(s.ctx, anOperator, []Company{c})
 	if err != nil || outcomes[0] != nil {
 		s.tb.Fatalf("create %v: %v, %v", c, err, outcomes)
 	}

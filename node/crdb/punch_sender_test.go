@@ -31,7 +31,7 @@ func TestTheFirstSenderSurvivesReplaysAndMoves(t *testing.T) {
 				}
 			}
 			check("at home")
-			move, err := s.Flip(s.ctx, company, "eu-west")
+			move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 			if err != nil {
 				t.Fatal(err)
 			}

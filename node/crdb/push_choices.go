@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -107,11 +108,11 @@ func (db *DB) PushChoice(ctx context.Context, home, company, employee string) (c
 }
 
 // EditPushChoice implements notify.InstantStore. It writes no audit entry, because the choice changes neither pay nor access.
-func (db *DB) EditPushChoice(ctx context.Context, company, employee string, edit func(*notify.Choice, string)) error {
+func (db *DB) EditPushChoice(ctx context.Context, by access.Actor, company, employee string, edit func(*notify.Choice, string)) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		l := newCredentialLoader(v)
 		l.queuePeople(employee)
-		session, err := v.presentedSession(ctx)
+		session, err := v.presentedSession(ctx, by)
 		if err != nil {
 			return err
 		}

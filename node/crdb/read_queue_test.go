@@ -32,7 +32,7 @@ func TestAFailureInTheQueueCommitsNothing(t *testing.T) {
 		} {
 			err := s.transaction(s.ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 				defer fail(ctx, pipelineOf(tx))
-				return writeAudit(ctx, tx, "us-east", company, audited{action: name})
+				return writeAudit(ctx, anOperator, tx, "us-east", company, audited{action: name})
 			})
 			if n := s.count(`SELECT count(*) FROM audit WHERE crdb_region = 'us-east' AND company_id = $1 AND action = $2`, company, name); err == nil || n != 0 {
 				t.Errorf("%s failed: got %d rows and error %v, want only an error", name, n, err)
@@ -117,7 +117,7 @@ func TestARequestReadsItsOwnWritesAndFollowsAMove(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, anOperator, company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		if err := s.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error { _, err := grantOf(ctx, v, "anna"); return err }); err != nil {

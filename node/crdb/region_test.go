@@ -78,7 +78,7 @@ func removeAndAddRegion(t *testing.T, db *testStore) {
 	if _, existed, err := db.RegionObstacles(db.ctx, "ap-south", true); existed || err != nil {
 		t.Errorf("a removed region: %t, %v", existed, err)
 	}
-	out, err := db.CreateCompanies(db.ctx, []Company{{ID: "late", Name: "Late", HomeRegion: "ap-south", TimeZone: "UTC"}})
+	out, err := db.CreateCompanies(db.ctx, anOperator, []Company{{ID: "late", Name: "Late", HomeRegion: "ap-south", TimeZone: "UTC"}})
 	if err == nil {
 		t.Errorf("a company got a home in a removed region: %v", out)
 	}

@@ -48,7 +48,7 @@ func TestAFailedCastIsNeitherAChangedHomeNorTheCallersFault(t *testing.T) {
 		wantCause("the read", err)
 
 		ends := time.Now().Add(time.Hour)
-		s.must(db.AddCode(s.ctx, "code", enrol.Session{Company: company, Role: "employee", Subject: "anna", CodeEnds: ends, Ends: ends}))
+		s.must(db.AddCode(s.ctx, anOperator, "code", enrol.Session{Company: company, Role: "employee", Subject: "anna", CodeEnds: ends, Ends: ends}))
 		_, err = db.BeginSessionOn(s.ctx, "code", "token", "maybe")
 		wantCause("the sign-in", err)
 

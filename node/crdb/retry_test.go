@@ -60,7 +60,7 @@ func TestTransactionsAvoidASilentGateway(t *testing.T) {
 		c := Company{ID: "c-" + punch.NewID().String(), Name: "x", HomeRegion: "us-east", TimeZone: "UTC"}
 		ctx, cancel := context.WithTimeout(s.ctx, 30*time.Second)
 		defer cancel()
-		if out, err := db.CreateCompanies(ctx, []Company{c}); err != nil || out[0] != nil {
+		if out, err := db.CreateCompanies(ctx, anOperator, []Company{c}); err != nil || out[0] != nil {
 			t.Fatalf("%v, %v", out, err)
 		}
 		awaitUnhealthy(t, db, true)

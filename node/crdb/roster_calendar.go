@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
@@ -29,20 +30,20 @@ func (l calendarLink) credential(employee string) *credential.Credential {
 }
 
 // SetCalendarLink replaces an employee's calendar link. An empty hash ends it.
-func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash string) error {
+func (db *DB) SetCalendarLink(ctx context.Context, by access.Actor, company, employee, hash string) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var old calendarLink
 		if err := v.employeeDocument(ctx, employee, calendarDocument, &old); err != nil || old.Hash == hash {
 			return err
 		}
 		if hash == "" {
-			return v.putEmployeeDocument(ctx, employee, calendarDocument, calendarLink{})
+			return v.putEmployeeDocument(ctx, by, employee, calendarDocument, calendarLink{})
 		}
-		link := calendarLink{Link: rota.Link{Hash: hash}, Proof: credential.PresentedIn(ctx).Proof}
+		link := calendarLink{Link: rota.Link{Hash: hash}, Proof: credential.ProofOf(by)}
 		v.tx.Queue(`SELECT statement_timestamp()`).QueryRow(func(row pgx.Row) error { return row.Scan(&link.MadeAt) })
 		l := newCredentialLoader(v)
 		l.queuePeople(employee)
-		session, err := v.presentedSession(ctx)
+		session, err := v.presentedSession(ctx, by)
 		if err != nil {
 			return err
 		}
@@ -58,7 +59,7 @@ func (db *DB) SetCalendarLink(ctx context.Context, company, employee, hash strin
 		if session != nil && session.Roles == "" {
 			link.Root = cmp.Or(session.Root, session.Digest)
 		}
-		return v.putEmployeeDocument(ctx, employee, calendarDocument, link)
+		return v.putEmployeeDocument(ctx, by, employee, calendarDocument, link)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
@@ -28,7 +29,7 @@ func (v *companyView) queueEmployeeDocument(employee, name string, into any) {
 
 // putEmployeeDocument replaces a person's document. The caller must hold the lock that withCompanyLock takes. The audit
 // entry leaves out the content, which may be private.
-func (v *companyView) putEmployeeDocument(ctx context.Context, employee, name string, document any) error {
+func (v *companyView) putEmployeeDocument(ctx context.Context, by access.Actor, employee, name string, document any) error {
 	text, err := change.EncodeDocument(name, document)
 	if err != nil {
 		return err
@@ -37,7 +38,7 @@ func (v *companyView) putEmployeeDocument(ctx context.Context, employee, name st
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}
-	return writeAudit(ctx, v.tx, v.home, v.company, audited{action: "employee_document", subject: employee + " " + name})
+	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "employee_document", subject: employee + " " + name})
 }
 
 // saveDocuments writes changed records that are stored as people's documents, in two statements at most.

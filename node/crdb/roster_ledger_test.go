@@ -46,14 +46,14 @@ func TestLedgersSurviveRetention(t *testing.T) {
 			}
 		}
 		want("at first")
-		must(nil, s.SetRetention(s.ctx, company, 48))
+		must(nil, s.SetRetention(s.ctx, anOperator, company, 48))
 		for _, keptFrom := range []attendance.Date{date + 1, date + 3} {
 			today := attendance.DateOf(keptFrom.Time().AddDate(4, 0, 0))
 			must(nil, s.carryBalances(s.ctx, company, today))
 			want("after an interrupted retention")
 			const subtotals = `SELECT count(*) FROM employee_documents AS t WHERE company_id = $1 AND ` + isSubtotal
 			cached := s.count(subtotals, company)
-			r, err := s.ApplyRetention(s.ctx, company, today, false)
+			r, err := s.ApplyRetention(s.ctx, anOperator, company, today, false)
 			must(r, err)
 			if expired := cached - s.count(subtotals, company); r.Removed["employee_documents"] != 1+expired {
 				t.Errorf("removed %v, want one entry and %d subtotals", r.Removed, expired)

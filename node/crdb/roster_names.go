@@ -14,7 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-var _ rosterfile.NameStore = (*DB)(nil)
+var _ rosterfile.Store = (*DB)(nil)
 
 // namesOfCompany restricts a table to one company.
 const namesOfCompany = ` WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2`
@@ -25,7 +25,7 @@ var rosterNamesSQL = map[roster.Kind]string{
 	roster.Holidays:  `SELECT calendar AS name FROM calendars` + namesOfCompany,
 }
 
-// RosterNames implements roster.NameStore.
+// RosterNames implements rosterfile.Store.
 func (db *DB) RosterNames(ctx context.Context, company string, kind roster.Kind, among ...string) (names []string, err error) {
 	if kind == roster.Settings {
 		return db.calendarsInUse(ctx, company, among)
@@ -94,7 +94,7 @@ func (db *DB) calendarsInUse(ctx context.Context, company string, among []string
 	return distinct(names), nil
 }
 
-// Everyone implements names.Store.
+// Everyone implements rosterfile.Store.
 func (db *DB) Everyone(ctx context.Context, company string) (*names.Index, error) {
 	people := new(names.Index)
 	err := db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
@@ -108,7 +108,7 @@ func (db *DB) Everyone(ctx context.Context, company string) (*names.Index, error
 	return people, err
 }
 
-// LeaveKinds implements names.Store.
+// LeaveKinds implements rosterfile.Store.
 func (db *DB) LeaveKinds(ctx context.Context, company string) (kinds []string, err error) {
 	policy := leave.DefaultPolicy()
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
@@ -121,7 +121,7 @@ func (db *DB) LeaveKinds(ctx context.Context, company string) (kinds []string, e
 	return kinds, err
 }
 
-// UsedKinds implements names.Store. No index contains the kind, so it reads only as many absences as take a fraction of a
+// UsedKinds implements rosterfile.Store. No index contains the kind, so it reads only as many absences as take a fraction of a
 // second.
 func (db *DB) UsedKinds(ctx context.Context, company string) (kinds []string, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {

@@ -87,7 +87,7 @@ func TestNoSubtotalOutlastsItsPersonOrItsDates(t *testing.T) {
 			t.Fatalf("Anna has %d subtotals and Ben %d, want 2 and 1", stored("anna"), stored("ben"))
 		}
 		v.send("POST /v1/roster/employees", `[{"employee":"ben","active_to":"%s"}]`, v.today-3)
-		_, err := v.EraseEmployee(v.ctx, v.id, "ben", "asked")
+		_, err := v.EraseEmployee(v.ctx, anOperator, v.id, "ben", "asked")
 		v.check(err)
 		v.saveSubtotals(v.ctx, "us-east", v.id, flexitimeSubtotals, map[string]any{"ben": ledger.Subtotals{}}) // a reader that was slow
 		if n := stored("ben"); n != 0 {
@@ -199,8 +199,8 @@ func (v *veterans) sweep() {
 }
 
 func (v *veterans) retain() {
-	v.check(v.SetRetention(v.ctx, v.id, MinRetention))
-	retained, err := v.ApplyRetention(v.ctx, v.id, v.today, false)
+	v.check(v.SetRetention(v.ctx, anOperator, v.id, MinRetention))
+	retained, err := v.ApplyRetention(v.ctx, anOperator, v.id, v.today, false)
 	v.check(err)
 	v.kept = max(v.kept, retained.KeptFrom)
 	v.story = append(v.story, fmt.Sprint("retention from ", retained.KeptFrom))

@@ -237,7 +237,7 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 				t.Errorf("after %q: %v, want invalid", q.After, err)
 			}
 		}
-		if _, err := s.Flip(s.ctx, r.change.Company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, anOperator, r.change.Company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		if got := r.pages("eu-west", roster.Query{Kind: roster.Employees, Among: board.Selection{Teams: []string{"kitchen"}}}); len(got) != 1 {
@@ -251,7 +251,7 @@ func TestRosterOfAMovingCompany(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company("us-east"))
-		m, err := s.Flip(s.ctx, r.change.Company, "eu-west")
+		m, err := s.Flip(s.ctx, anOperator, r.change.Company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}

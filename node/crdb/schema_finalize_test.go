@@ -84,7 +84,7 @@ func (l *leaver) readings() (all []string) {
 	for _, condition := range []string{" AND " + cameLate, " AND " + hasException, strings.TrimPrefix(missingOfRun, daysOfRun)} {
 		add(queryStrings(l.ctx, l.admin, `SELECT seq::text FROM days AS d WHERE company_id = $1`+condition+` ORDER BY 1`, l.company))
 	}
-	l.must(l.ExportEmployee(l.ctx, l.company, l.id, func(table string, row jsontext.Value) error {
+	l.must(l.ExportEmployee(l.ctx, anOperator, l.company, l.id, func(table string, row jsontext.Value) error {
 		if table != "audit" { // which gains the export itself
 			add(row, nil)
 		}

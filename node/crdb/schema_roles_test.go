@@ -117,7 +117,7 @@ func TestTheOperatorRole(t *testing.T) {
 		db := s.mustOpenWith(testConfig(s.server.URLAs(OperatorRole, s.server.Name, "us-east")), testDeps())
 		c := Company{ID: "o-" + punch.NewID().String(), Name: "Operator's", HomeRegion: "us-east", TimeZone: "UTC"}
 		for range 2 {
-			if outcomes, err := db.CreateCompanies(s.ctx, []Company{c}); err != nil || outcomes[0] != nil {
+			if outcomes, err := db.CreateCompanies(s.ctx, anOperator, []Company{c}); err != nil || outcomes[0] != nil {
 				t.Fatalf("%v, %v", outcomes, err)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
@@ -113,7 +114,7 @@ func (db *DB) OwnPeriods(ctx context.Context, home, company, employee string) ([
 }
 
 // Confirm implements sealing.Store.
-func (db *DB) Confirm(ctx context.Context, company, employee, period string, entry int64) (at time.Time, err error) {
+func (db *DB) Confirm(ctx context.Context, by access.Actor, company, employee, period string, entry int64) (at time.Time, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		own := v.queueOwn(employee)
 		v.queueNow(&at)
@@ -133,7 +134,7 @@ func (db *DB) Confirm(ctx context.Context, company, employee, period string, ent
 			at = list[i].ConfirmedAt
 			return nil
 		}
-		return v.putEmployeeDocument(ctx, employee, confirmedPrefix+period, confirmation{list[i].To, entry, at})
+		return v.putEmployeeDocument(ctx, by, employee, confirmedPrefix+period, confirmation{list[i].To, entry, at})
 	})
 	return at, err
 }

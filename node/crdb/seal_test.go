@@ -110,7 +110,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		s.rebuild(company, date, date)
 		step(sealBatch)
 
-		move, err := s.Flip(s.ctx, company, "eu-west")
+		move, err := s.Flip(s.ctx, anOperator, company, "eu-west")
 		s.must(err)
 		for carried := 1; carried > 0; {
 			if got := s.sealedKinds("eu-west", company, "p"); got != "128 statement, 1 reopening, 130 statement, 1 closing" {
@@ -143,16 +143,16 @@ func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
 		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
 		s.sealAll("us-east", l.company)
 		s.exec(`UPDATE seals SET employee_id = 'kept' WHERE company_id = $1 AND employee_id = $2 AND period = 'p2'`, l.company, l.id)
-		s.must(errorOf(s.EraseEmployee(s.ctx, l.company, l.id, "request")))
+		s.must(errorOf(s.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request")))
 		// An erasure by release 0.3 leaves the statement, and the next retention run finds it.
 		s.exec(`UPDATE seals SET employee_id = $2 WHERE company_id = $1 AND employee_id = 'kept'`, l.company, l.id)
-		s.must(errorOf(s.ApplyRetention(s.ctx, l.company, l.date, false)))
+		s.must(errorOf(s.ApplyRetention(s.ctx, anOperator, l.company, l.date, false)))
 		s.wantSeals("us-east", l.company, "p1", "1 erased, 1 statement, 1 closing")
 		s.wantSeals("us-east", l.company, "p2", "1 erased, 1 statement, 1 closing")
 
-		s.must(s.SetRetention(s.ctx, l.company, 13))
+		s.must(s.SetRetention(s.ctx, anOperator, l.company, 13))
 		s.exec(`UPDATE punches SET recorded_at = punched_at WHERE company_id = $1`, l.company)
-		if r, err := s.ApplyRetention(s.ctx, l.company, attendance.DateOf((l.date+12).Time().AddDate(0, 13, 0)), false); err != nil || r.Removed["seals"] != 1 {
+		if r, err := s.ApplyRetention(s.ctx, anOperator, l.company, attendance.DateOf((l.date+12).Time().AddDate(0, 13, 0)), false); err != nil || r.Removed["seals"] != 1 {
 			t.Errorf("the retention removed %+v, %v; want one statement", r, err)
 		}
 		s.wantSeals("us-east", l.company, "p1", "1 erased, 1 expired, 1 closing")
@@ -196,7 +196,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 			work("ana", 6+n)
 			want(min(n, 5), n > 5)
 		}
-		if _, err := s.DB.Confirm(s.ctx, company, "ana", "p", 7); !strings.Contains(fmt.Sprint(err), "changed again") {
+		if _, err := s.DB.Confirm(s.ctx, anOperator, company, "ana", "p", 7); !strings.Contains(fmt.Sprint(err), "changed again") {
 			t.Errorf("confirming a statement whose amendment waits: got %v", err)
 		}
 		work("ben", 8)

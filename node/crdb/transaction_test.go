@@ -125,7 +125,7 @@ func TestAConflictIsNotCorruption(t *testing.T) {
 		company := s.company("us-east")
 		i := s.item(company, "us-east", "e1")
 		wantCode(t, s.Writer("us-east").Write(s.ctx, []punch.Item{i})[0], "")
-		m, err := s.Flip(s.ctx, company, region.Name("eu-west"))
+		m, err := s.Flip(s.ctx, anOperator, company, region.Name("eu-west"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -173,7 +173,7 @@ func TestAPreloadContinuesWhereItStopped(t *testing.T) {
 			want = append(want, fmt.Sprintf("0-%019d-%d", first, n))
 			list = append(list, Company{ID: want[n], Name: t.Name(), HomeRegion: "us-east", TimeZone: "UTC"})
 		}
-		if outcomes, err := s.CreateCompanies(s.ctx, list); err != nil || slices.ContainsFunc(outcomes, func(err error) bool { return err != nil }) {
+		if outcomes, err := s.CreateCompanies(s.ctx, anOperator, list); err != nil || slices.ContainsFunc(outcomes, func(err error) bool { return err != nil }) {
 			t.Fatalf("%v, %v", outcomes, err)
 		}
 		logged := new(logs)

@@ -14,6 +14,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
@@ -59,8 +60,10 @@ type ExportStore interface {
 	// case it also returns the adjustments that are booked on the dates.
 	ExportDays(ctx context.Context, home string, q ExportQuery, after *DayRow, byEmployee bool, limit int) ([]DayRow, error)
 	ExportPunches(ctx context.Context, home string, q ExportQuery, after *PunchRow, limit int) ([]PunchRow, error)
-	// AuditExport writes to the audit log that the actor of the context reads the rows.
-	AuditExport(ctx context.Context, home string, q ExportQuery) error
+	// AuditExport writes to the audit log that an actor reads the rows.
+	AuditExport(ctx context.Context, by access.Actor, home string, q ExportQuery) error
+	// FlexitimeBalances returns the balances that an export of totals shows.
+	FlexitimeBalances(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error)
 	// ExportMark returns a version string that changes whenever the rows of the export change.
 	ExportMark(ctx context.Context, home string, q ExportQuery) (string, error)
 	// FoldsPending reports whether corrections or roster changes that can affect the dates up to to are still waiting for
@@ -112,9 +115,11 @@ const exportPage = 1000
 type Export struct {
 	ExportQuery
 	Complete Completeness
-	mark     string
-	store    ExportStore
-	atHome   AtHome
+	// Payouts adds payouts to an export of totals. With nil, it has none.
+	Payouts PayoutReader
+	mark    string
+	store   ExportStore
+	atHome  AtHome
 }
 
 // Begin prepares an export and reads what its ETag is made of. It writes nothing.
@@ -145,8 +150,8 @@ func (e *Export) ETag() string {
 }
 
 // Audit notes the export in the audit log. It must precede Write.
-func (e *Export) Audit(ctx context.Context) error {
-	return e.atHome(ctx, e.Company, func(home string) error { return e.store.AuditExport(ctx, home, e.ExportQuery) })
+func (e *Export) Audit(ctx context.Context, by access.Actor) error {
+	return e.atHome(ctx, e.Company, func(home string) error { return e.store.AuditExport(ctx, by, home, e.ExportQuery) })
 }
 
 // Write writes the rows, followed by a last line that shows that the export was not cut off. It calls flush after each

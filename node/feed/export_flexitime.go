@@ -10,8 +10,7 @@ import (
 // balances returns the flexitime balances of a page's employees at the end of the export's last date.
 func (e *Export) balances(ctx context.Context, page []DayRow) (map[string]*ledger.FlexitimeBalance, error) {
 	found := make(map[string]*ledger.FlexitimeBalance)
-	store, ok := e.store.(ledger.FlexitimeStore)
-	if !ok || len(page) == 0 {
+	if len(page) == 0 {
 		return found, nil
 	}
 	ids := make([]string, len(page))
@@ -20,7 +19,7 @@ func (e *Export) balances(ctx context.Context, page []DayRow) (map[string]*ledge
 	}
 	q := ledger.FlexitimeQuery{Company: e.Company, Date: e.To, Only: slices.Compact(ids), Limit: len(page), Primary: e.Primary}
 	err := e.atHome(ctx, e.Company, func(home string) error {
-		list, err := store.FlexitimeBalances(ctx, home, q)
+		list, err := e.store.FlexitimeBalances(ctx, home, q)
 		for i := range list {
 			found[list[i].Employee] = &list[i]
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
-// payoutStore is an ExportStore that also knows the payouts on the dates of an export, by employee.
-type payoutStore interface {
+// PayoutReader reads the payouts of the dates of an export, by employee.
+type PayoutReader interface {
 	ExportPayouts(q *ExportQuery) (map[string][]ledger.Entry, error)
 	ExportBankPayouts(q *ExportQuery) (map[string][]bank.Payout, error)
 }
@@ -23,15 +23,14 @@ type wirePayouts struct {
 // payouts returns the payouts for an export of totals. Only JSON has them, because the columns of the CSV file are fixed.
 func (e *Export) payouts() (map[string]wirePayouts, error) {
 	all := map[string]wirePayouts{}
-	store, ok := e.store.(payoutStore)
-	if !ok || e.Format == "csv" {
+	if e.Payouts == nil || e.Format == "csv" {
 		return all, nil
 	}
-	entries, err := store.ExportPayouts(&e.ExportQuery)
+	entries, err := e.Payouts.ExportPayouts(&e.ExportQuery)
 	if err != nil {
 		return nil, err
 	}
-	banked, err := store.ExportBankPayouts(&e.ExportQuery)
+	banked, err := e.Payouts.ExportBankPayouts(&e.ExportQuery)
 	for _, employee := range slices.Concat(slices.Collect(maps.Keys(entries)), slices.Collect(maps.Keys(banked))) {
 		all[employee] = wirePayouts{entries[employee], banked[employee]}
 	}

@@ -3,7 +3,6 @@ package httpapi
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"strings"
 	"time"
 	"unicode"
@@ -11,9 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -109,18 +106,17 @@ func (c *call) ownPunch(employee string) bool {
 }
 
 // by returns the caller as the actor of a change.
-func (c *call) by() access.Actor { return access.Caller(c.caller) }
+func (c *call) by() access.Actor {
+	if c.inspector {
+		return access.Named(c.caller.Subject, "inspector")
+	}
+	by := access.Caller(c.caller)
+	by.Session = c.session
+	return by
+}
 
 // actor returns the caller as the audit log names her.
 func (c *call) actor() board.Actor { return c.by().Logged }
-
-// acting returns a context that attributes audit entries and new credentials to the caller.
-func (c *call) acting(ctx context.Context) context.Context {
-	if c.r.Method != http.MethodGet {
-		ctx = credential.WithPresented(ctx, c.presented())
-	}
-	return history.WithAuthor(board.WithActor(ctx, c.actor()), c.caller.Person())
-}
 
 // authorizeRead returns the employee that the path names, and an error unless the caller may read that employee's data.
 func (a *API) authorizeRead(c *call) (string, error) {

@@ -3,18 +3,9 @@ package httpapi
 import (
 	"net/http"
 
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/punch"
 )
-
-// presented returns how the caller has proved who she is, which the credentials that she makes record.
-func (c *call) presented() credential.Presented {
-	if token, ok := enrol.TokenDigest(bearer(c.r)); ok {
-		return credential.Presented{Proof: credential.BySession, Token: token}
-	}
-	return credential.Presented{Proof: credential.ByToken}
-}
 
 func (a *API) listCredentials(c *call) (reply, error) {
 	p := c.parameters("subject", "cursor")

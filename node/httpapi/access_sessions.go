@@ -86,7 +86,7 @@ func errTokenForm() error {
 // end such a token.
 func (a *API) endSession(c *call) (reply, error) {
 	if token, ok := enrol.TokenDigest(bearer(c.r)); ok {
-		if err := a.store.EndSession(c.ctx, token); err != nil {
+		if err := a.store.EndSession(c.ctx, c.by(), token); err != nil {
 			return reply{}, err
 		}
 	}
@@ -123,7 +123,7 @@ func (a *API) makeCode(c *call) (reply, error) {
 	}
 	code := enrol.NewCode()
 	digest, _ := enrol.CodeDigest(code)
-	if err := a.store.AddCode(c.ctx, digest, s); err != nil {
+	if err := a.store.AddCode(c.ctx, c.by(), digest, s); err != nil {
 		return reply{}, err
 	}
 	return c.answerChange(wireCode{code, s.Role, s.Subject, s.CodeEnds.UTC(), s.Ends.UTC()}, false)

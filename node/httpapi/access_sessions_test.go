@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -20,7 +21,7 @@ func (s *shop) addCode(employee string) string {
 	code := enrol.NewCode()
 	digest, _ := enrol.CodeDigest(code)
 	ends := punch.Microseconds(time.Now().Add(time.Hour))
-	s.must(s.store.AddCode(s.tb.Context(), digest, enrol.Session{Company: s.id, Role: "employee", Subject: employee, CodeEnds: ends, Ends: ends}))
+	s.must(s.store.AddCode(s.tb.Context(), access.Operator("test"), digest, enrol.Session{Company: s.id, Role: "employee", Subject: employee, CodeEnds: ends, Ends: ends}))
 	return code
 }
 

@@ -10,8 +10,14 @@ import (
 
 // apply makes a change to the caller's company, as the caller.
 func (a *API) apply(c *call, how roster.Change, what change.Change) (*change.Plan, error) {
+	request := c.changeRequest(how)
+	return a.store.Apply(c.ctx, &request, what)
+}
+
+// changeRequest returns the request for a change to the caller's company.
+func (c *call) changeRequest(how roster.Change) change.Request {
 	how.Company = c.caller.Company
-	return a.store.Apply(c.ctx, &change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch()}, what)
+	return change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch(), Observe: c.observe}
 }
 
 // answerApplied is apply for a route that responds with 204.

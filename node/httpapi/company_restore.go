@@ -54,7 +54,7 @@ func (a *API) confirmReview(c *call) (reply, error) {
 	if done.RestoredAt.IsZero() {
 		return reply{}, punch.InvalidField("restored_at", "is required; take it from GET /v1/restore/review")
 	}
-	if err := a.store.ConfirmReview(c.ctx, c.caller.Company, c.by().AsOwner(), done); err != nil {
+	if err := a.store.ConfirmReview(c.ctx, c.by(), c.caller.Company, c.by().AsOwner(), done); err != nil {
 		return reply{}, err
 	}
 	c.buf.Reset()

@@ -41,7 +41,7 @@ func (a *API) nameSource(c *call) (reply, error) {
 			return reply{}, err
 		}
 	}
-	if err := a.store.NameSource(c.ctx, c.caller.Company, id, w.Name); err != nil {
+	if err := a.store.NameSource(c.ctx, c.by(), c.caller.Company, id, w.Name); err != nil {
 		return reply{}, err
 	}
 	c.buf.Reset()
@@ -59,7 +59,7 @@ func (a *API) retireSource(c *call) (reply, error) {
 	if p.err != nil {
 		return reply{}, p.err
 	}
-	switch err := a.store.RetireSource(c.ctx, c.caller.Company, id, discard); {
+	switch err := a.store.RetireSource(c.ctx, c.by(), c.caller.Company, id, discard); {
 	case punch.CodeOf(err) == punch.Conflict:
 		return reply{}, punch.Errorf(punch.Conflict, "%s still holds punches; let it send them, or add discard_waiting=1", id)
 	case err != nil && punch.CodeOf(err) != punch.NotFound:

@@ -67,7 +67,7 @@ func (a *API) askToClose(c *call) (reply, error) {
 	if err := report.States.Check(state.Edit); err != nil {
 		return reply{}, err
 	}
-	if err := a.store.AskToClose(c.ctx, c.caller.Company, *body.Asked); err != nil {
+	if err := a.store.AskToClose(c.ctx, c.by(), c.caller.Company, *body.Asked); err != nil {
 		return reply{}, err
 	}
 	c.buf.Reset()
@@ -86,7 +86,7 @@ func (a *API) exportCompany(c *call) (reply, error) {
 	defer release()
 	var export *takeout.Export
 	if c.r.Method != http.MethodHead {
-		export, err = takeout.Begin(c.acting(c.ctx), a.store, c.caller.Company, a.deps.Sealer.Keys(), a.deps.ResendSince())
+		export, err = takeout.Begin(c.ctx, a.store, c.by(), c.caller.Company, a.deps.Sealer.Keys(), a.deps.ResendSince())
 		if err != nil {
 			return reply{}, readError(err)
 		}

@@ -7,7 +7,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/punch"
@@ -26,7 +25,7 @@ func (a *API) draftFor(c *call, wanted bool) (*effect.Draft, error) {
 		return nil, nil
 	}
 	draft := new(effect.Draft)
-	c.ctx = change.WithObserver(c.ctx, draft.AddPlan)
+	c.observe = draft.AddPlan
 	return draft, c.by().Check(auth.ReadTotals)
 }
 

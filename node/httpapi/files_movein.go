@@ -19,7 +19,7 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	c.ctx = store.WithMemo(c.ctx)
 	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order", "ask_values", "repeat_names")
 	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run") || p.flag("impact")}
-	in := &movein.Import{Store: a.store, By: c.by(), Options: table.Options{
+	in := &movein.Import{Store: a.store, Options: table.Options{
 		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
 		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries, Ask: p.flag("ask"),
 	}}
@@ -37,7 +37,7 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	}
 
 	return a.withImportBody(c, func() (reply, error) {
-		if in.Roster, err = rosterfile.Begin(c.ctx, a.store, how, c.at); err != nil {
+		if in.Roster, err = rosterfile.Begin(c.ctx, a.store, change.Request{Change: how, By: c.by(), Observe: c.observe}, c.at); err != nil {
 			return reply{}, changeError(err)
 		}
 		result, err := read(in, c.ctx, bytes.NewReader(c.buf.Bytes()))

@@ -158,7 +158,7 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	q.MaxBytes = c.maxBody()
 	q.MaxRows = maxRosterEntries
 	return a.withImportBody(c, func() (reply, error) {
-		result, err := c.importBody(store.Roster(a.store, c.by(), c.ifMatch()), kind, &q)
+		result, err := c.importBody(kind, &q)
 		if err == nil && q.Part == 0 && onlyOwnPay(&result) {
 			return reply{}, change.ErrOwnPay
 		}
@@ -216,9 +216,9 @@ func (c *call) answerImport(result *wireRosterResult, err error) (reply, error) 
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, result, jsontext.AllowInvalidUTF8(true))
 }
 
-func (c *call) importBody(store rosterfile.Store, kind roster.Kind, q *importQuery) (rosterfile.Result, error) {
-	ctx := c.acting(c.ctx)
-	in, err := rosterfile.Begin(ctx, store, roster.Change{Company: c.caller.Company, Rebuild: q.rebuild, DryRun: q.dryRun}, c.at)
+func (c *call) importBody(kind roster.Kind, q *importQuery) (rosterfile.Result, error) {
+	ctx := c.ctx
+	in, err := rosterfile.Begin(ctx, c.api.store, c.changeRequest(roster.Change{Rebuild: q.rebuild, DryRun: q.dryRun}), c.at)
 	if err != nil {
 		return rosterfile.Result{}, err
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -74,7 +75,7 @@ func (a *API) chooseMail(ctx context.Context, company string, p *notify.Contact,
 	default:
 		return punch.InvalidField("choice", "must be subscribe, unsubscribe or one of %v", notify.Languages)
 	}
-	return a.store.SetMailPreference(board.WithActor(ctx, board.Actor{Name: p.ID, Role: "employee"}), company, p.ID, p.Preference)
+	return a.store.SetMailPreference(ctx, access.Named(p.ID, "employee"), company, p.ID, p.Preference)
 }
 
 func (c *call) answerMailPage(status int, page string) reply {

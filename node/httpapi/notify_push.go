@@ -3,7 +3,6 @@ package httpapi
 import (
 	"net/http"
 
-	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/notify/webpush"
 	"github.com/punchclock/punchclock/node/punch"
@@ -77,6 +76,5 @@ func (a *API) chooseMailedReminders(c *call) (reply, error) {
 
 func (a *API) editPush(c *call, edit func(*notify.Choice, string)) (reply, error) {
 	c.buf.Reset()
-	ctx := credential.WithPresented(c.ctx, c.presented())
-	return reply{status: http.StatusNoContent}, a.store.EditPushChoice(ctx, c.caller.Company, c.caller.Employee, edit)
+	return reply{status: http.StatusNoContent}, a.store.EditPushChoice(c.ctx, c.by(), c.caller.Company, c.caller.Employee, edit)
 }

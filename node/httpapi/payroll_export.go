@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/files/xlsx"
@@ -112,7 +111,7 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 		}
 	}
 	if c.r.Method != http.MethodHead {
-		if err := e.Audit(c.acting(c.ctx)); err != nil {
+		if err := e.Audit(c.ctx, c.by()); err != nil {
 			return err
 		}
 	}
@@ -236,11 +235,8 @@ func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.L
 	}
 }
 
-// payoutExports adds payouts to the store of a raw export.
-type payoutExports struct {
-	*crdb.DB
-	call *call
-}
+// payoutExports is the feed.PayoutReader of a call.
+type payoutExports struct{ call *call }
 
 // ExportPayouts leaves out the reasons, which would take most of the memory.
 func (p payoutExports) ExportPayouts(q *feed.ExportQuery) (map[string][]ledger.Entry, error) {

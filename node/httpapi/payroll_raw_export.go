@@ -71,7 +71,7 @@ func (a *API) export(c *call) (reply, error) {
 	}
 
 	if c.r.Method != http.MethodHead {
-		if err := e.Audit(c.acting(c.ctx)); err != nil {
+		if err := e.Audit(c.ctx, c.by()); err != nil {
 			return reply{}, readError(err)
 		}
 	}
@@ -107,7 +107,7 @@ func (a *API) takeExportSlot(c *call) (func(), error) {
 // complete than it claims.
 func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	var complete feed.Completeness
-	var source feed.ExportStore = payoutExports{a.store, c}
+	var source feed.ExportStore = a.store
 	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})
 		if err != nil {
@@ -138,7 +138,12 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	return feed.Begin(c.ctx, source, a.deps.Homes.AtHome, q.ExportQuery, complete)
+	export, err := feed.Begin(c.ctx, source, a.deps.Homes.AtHome, q.ExportQuery, complete)
+	if err != nil {
+		return nil, err
+	}
+	export.Payouts = payoutExports{c}
+	return export, nil
 }
 
 // stream writes the rows of an export. After an error it aborts the connection, because the status has already been sent

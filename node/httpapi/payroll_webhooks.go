@@ -32,7 +32,7 @@ func (a *API) editWebhook(c *call, r *webhooks.Request) (webhooks.Webhook, error
 	}
 	r.By = c.by().Person()
 	r.At = c.at.UTC().Truncate(time.Microsecond)
-	return a.store.EditWebhook(c.ctx, c.caller.Company, r)
+	return a.store.EditWebhook(c.ctx, c.by(), c.caller.Company, r)
 }
 
 func (a *API) addWebhook(c *call) (reply, error) {

@@ -65,7 +65,7 @@ func (a *API) staffToday(c *call, list []people.Person) (attendance.Date, error)
 	if !slices.ContainsFunc(list, func(p people.Person) bool { return slices.ContainsFunc(p.Postings, near) }) {
 		return utc, nil
 	}
-	in, err := rosterfile.Begin(c.ctx, a.store, roster.Change{Company: c.caller.Company}, c.at)
+	in, err := rosterfile.Begin(c.ctx, a.store, c.changeRequest(roster.Change{}), c.at)
 	return in.Change.Today, err
 }
 

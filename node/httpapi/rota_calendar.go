@@ -65,7 +65,7 @@ func (a *API) setCalendarLink(c *call) (reply, error) {
 	}
 	hash, err := rota.HashKey(body.Key)
 	if err == nil {
-		err = a.store.SetCalendarLink(c.ctx, c.caller.Company, c.caller.Employee, hash)
+		err = a.store.SetCalendarLink(c.ctx, c.by(), c.caller.Company, c.caller.Employee, hash)
 	}
 	if err != nil {
 		return reply{}, err
@@ -75,5 +75,5 @@ func (a *API) setCalendarLink(c *call) (reply, error) {
 }
 
 func (a *API) endCalendarLink(c *call) (reply, error) {
-	return reply{status: http.StatusNoContent}, a.store.SetCalendarLink(c.ctx, c.caller.Company, c.caller.Employee, "")
+	return reply{status: http.StatusNoContent}, a.store.SetCalendarLink(c.ctx, c.by(), c.caller.Company, c.caller.Employee, "")
 }

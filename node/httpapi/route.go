@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -113,7 +114,7 @@ func (rt *route) operation(r *http.Request) string {
 }
 
 // prepared wraps the handler of an ordinary route. It reads the request's body, gives the request a memo of what it has read,
-// names the caller for the audit log, and turns errors without a code into responses that invite a retry.
+// notes the caller's session, and turns errors without a code into responses that invite a retry.
 func (a *API) prepared(answer handler) handler {
 	return func(c *call) (reply, error) {
 		reads := c.r.Method == http.MethodGet || c.r.Method == http.MethodHead
@@ -125,7 +126,10 @@ func (a *API) prepared(answer handler) handler {
 				return reply{}, err
 			}
 		}
-		c.ctx = c.acting(store.WithMemo(c.ctx))
+		if !reads {
+			c.session, _ = enrol.TokenDigest(bearer(c.r))
+		}
+		c.ctx = store.WithMemo(c.ctx)
 		r, err := answer(c)
 		switch {
 		case err == nil:

@@ -163,7 +163,7 @@ func (a *API) periodFile(c *call) (reply, error) {
 	}
 	return a.streamFile(c, q, func(*seal.Item) {}, func(period *seal.Period) error {
 		export := feed.ExportQuery{Company: q.Company, What: "sealed statements", From: period.From, To: period.To}
-		return a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error { return a.store.AuditExport(c.ctx, home, export) })
+		return a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error { return a.store.AuditExport(c.ctx, c.by(), home, export) })
 	})
 }
 
@@ -249,7 +249,7 @@ func (a *API) confirmStatement(c *call) (reply, error) {
 	if body.Entry == nil {
 		return reply{}, punch.InvalidField("entry", "must be the index of the statement that you confirm")
 	}
-	at, err := a.store.Confirm(c.ctx, c.caller.Company, c.caller.Employee, c.r.PathValue("period"), *body.Entry)
+	at, err := a.store.Confirm(c.ctx, c.by(), c.caller.Company, c.caller.Employee, c.r.PathValue("period"), *body.Entry)
 	if err != nil {
 		return reply{}, err
 	}

@@ -69,7 +69,7 @@ func (a *API) addInspection(c *call) (reply, error) {
 	}
 	link, key, err := inspection.NewLink(body.Grant, body.Days, co.On(co.today()).Workplace, c.at)
 	if err == nil {
-		err = a.store.EditInspections(c.ctx, c.caller.Company, func(all *inspection.Links) (inspection.Use, error) { return all.Add(link, c.at) })
+		err = a.store.EditInspections(c.ctx, c.by(), c.caller.Company, func(all *inspection.Links) (inspection.Use, error) { return all.Add(link, c.at) })
 	}
 	link.Hash = ""
 	if err != nil {
@@ -83,7 +83,7 @@ func (a *API) addInspection(c *call) (reply, error) {
 }
 
 func (a *API) endInspection(c *call) (reply, error) {
-	return reply{status: http.StatusNoContent}, a.store.EditInspections(c.ctx, c.caller.Company, func(all *inspection.Links) (inspection.Use, error) {
+	return reply{status: http.StatusNoContent}, a.store.EditInspections(c.ctx, c.by(), c.caller.Company, func(all *inspection.Links) (inspection.Use, error) {
 		return all.End(c.r.PathValue("id"))
 	})
 }
@@ -106,7 +106,7 @@ func (a *API) inspecting(answer func(*call, *inspection.Link) (reply, error)) ha
 			return reply{}, err
 		}
 		c.caller = auth.Identity{Company: company, Subject: "inspection:" + link.ID}
-		c.ctx = board.WithActor(c.ctx, board.Actor{Name: c.caller.Subject, Role: "inspector"})
+		c.inspector = true
 		return answer(c, &link)
 	}
 }
@@ -114,7 +114,7 @@ func (a *API) inspecting(answer func(*call, *inspection.Link) (reply, error)) ha
 // logInspection records a use of an inspection link. It must be called before the response is sent, so that an inspector
 // reads nothing without a log entry.
 func (a *API) logInspection(c *call, use inspection.Use) error {
-	return a.store.LogInspection(c.ctx, c.caller.Company, use)
+	return a.store.LogInspection(c.ctx, c.by(), c.caller.Company, use)
 }
 
 func (a *API) inspect(c *call, link *inspection.Link) (reply, error) {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
@@ -77,6 +78,12 @@ type call struct {
 	buf *bytes.Buffer
 	// crowdedOut says that a limit of this node has refused the call before it changed anything.
 	crowdedOut bool
+	// session is the digest of the caller's session token. It is set only for requests that may make credentials.
+	session string
+	// inspector says that the caller has shown an inspection link.
+	inspector bool
+	// observe gets the plans of the call's dry runs, if it asks for their impact.
+	observe func(*change.Plan)
 }
 
 // reply is the result of a route's handler. The response body is in the call's buf.

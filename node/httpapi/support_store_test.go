@@ -109,7 +109,7 @@ func newShop(tb testing.TB) *shop {
 	database.once.Do(func() { database.err = startDatabase(context.Background()) })
 	s := &shop{tb: tb, id: "c-" + punch.NewID().String(), store: database.store}
 	s.must(database.err)
-	outcomes, err := s.store.CreateCompanies(tb.Context(), []crdb.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
+	outcomes, err := s.store.CreateCompanies(tb.Context(), access.Operator("test"), []crdb.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
 	s.must(err)
 	s.must(outcomes[0])
 	return s

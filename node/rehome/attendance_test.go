@@ -11,6 +11,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -135,7 +136,7 @@ func TestAMoveCarriesEveryTable(t *testing.T) {
 		}
 		s.wantAttendance(company, "eu-west", before)
 
-		m, err := s.Flip(s.ctx, company, "ap-south")
+		m, err := s.Flip(s.ctx, access.Operator("test"), company, "ap-south")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -36,7 +37,7 @@ func TestRetryMeetsACarry(t *testing.T) {
 			onEveryEngine(t, func(t *testing.T, s *store) {
 				company := s.company("us-east")
 				items, receipts := s.fill(company, 20)
-				now, err := s.Flip(s.ctx, company, "eu-west")
+				now, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -112,7 +113,7 @@ func TestWriterStallsPastTheFence(t *testing.T) {
 		}
 		after := make(chan punch.Outcome, 1)
 		go func() {
-			now, err := s.Flip(s.ctx, company, "eu-west")
+			now, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")
 			if err != nil {
 				after <- punch.Outcome{Err: err}
 				return
@@ -164,8 +165,8 @@ func callOrDie[T any](m *killableStore, call func() (T, error)) (none T, err err
 	return got, err
 }
 
-func (m *killableStore) Flip(ctx context.Context, company string, to region.Name) (region.Move, error) {
-	return callOrDie(m, func() (region.Move, error) { return m.Store.Flip(ctx, company, to) })
+func (m *killableStore) Flip(ctx context.Context, by access.Actor, company string, to region.Name) (region.Move, error) {
+	return callOrDie(m, func() (region.Move, error) { return m.Store.Flip(ctx, by, company, to) })
 }
 
 func (m *killableStore) Carry(ctx context.Context, which region.Move, limit int) (n int, differing []punch.Key, err error) {
@@ -272,7 +273,7 @@ func TestAMoverOfThePast(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 10)
-		past, err := s.Flip(s.ctx, company, "eu-west")
+		past, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -281,7 +282,7 @@ func TestAMoverOfThePast(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		_, _, err = s.Carry(s.ctx, past, 100)

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -92,7 +93,10 @@ func TestAWaitingFenceHoldsUpNoOtherHome(t *testing.T) {
 		node := mustOpen(t, s.server, s.url+"&plan_cache_mode=force_generic_plan")
 		share := `SELECT FROM homes WHERE crdb_region = '` + home + `' AND company_id = '` + folded + `' FOR SHARE`
 		fold := s.holdLock(share)
-		suspended := fold.start(1, func() error { _, err := s.Suspend(s.ctx, folded, crdb.Suspension{}); return err })
+		suspended := fold.start(1, func() error {
+			_, err := s.Suspend(s.ctx, access.Operator("test"), folded, crdb.Suspension{})
+			return err
+		})
 		punched := fold.start(2, func() error {
 			return node.Writer("eu-west").Write(s.ctx, []punch.Item{item(s.ctx, other, "anna", time.Now())})[0].Err
 		})

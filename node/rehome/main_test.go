@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -151,7 +152,7 @@ func (s *store) count(query string, args ...any) (n int) {
 func (s *store) company(home string) string {
 	s.t.Helper()
 	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: s.t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	outcomes, err := s.CreateCompanies(s.ctx, []crdb.Company{c})
+	outcomes, err := s.CreateCompanies(s.ctx, access.Operator("test"), []crdb.Company{c})
 	if err != nil || outcomes[0] != nil {
 		s.t.Fatalf("create %v: %v, %v", c, err, outcomes)
 	}

@@ -13,6 +13,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -26,7 +27,7 @@ type Store interface {
 	MovesOf(ctx context.Context, name region.Name) ([]region.Move, error)
 	// Flip makes a region the company's home in one transaction, and returns the move. The move carries nothing when
 	// the region was the home already.
-	Flip(ctx context.Context, company string, to region.Name) (region.Move, error)
+	Flip(ctx context.Context, by access.Actor, company string, to region.Name) (region.Move, error)
 	// Carry moves up to limit punches to the new home in one transaction, and returns their number. If the two homes have
 	// different rows under the same keys, it returns those keys. NotHome means that the move is no longer under way.
 	Carry(ctx context.Context, m region.Move, limit int) (carried int, differing []punch.Key, err error)
@@ -66,6 +67,7 @@ func (c Config) Validate() error {
 // Deps are the store, and the sinks for logs, metrics and progress.
 type Deps struct {
 	Store Store
+	By    access.Actor // whom the audit log names
 	Log   *slog.Logger
 	Meter metric.MeterProvider
 	// Progress may be nil. It is called from several goroutines.
@@ -133,7 +135,7 @@ func (m *Mover) Company(ctx context.Context, company string, to region.Name) (Re
 	if err := m.awaitService(ctx, to); err != nil {
 		return Result{}, err
 	}
-	move, err := m.deps.Store.Flip(ctx, company, to)
+	move, err := m.deps.Store.Flip(ctx, m.deps.By, company, to)
 	r := Result{Move: move}
 	if err != nil {
 		return r, err

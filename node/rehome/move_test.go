@@ -16,6 +16,7 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
@@ -113,7 +114,7 @@ func TestWhileRowsAreCarried(t *testing.T) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 20)
 		old := s.where(company)
-		now, err := s.Flip(s.ctx, company, "eu-west")
+		now, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")
 		if err != nil || now.Home != "eu-west" || now.From != "us-east" || now.Epoch != 2 {
 			t.Fatalf("flipped to %+v, %v", now, err)
 		}
@@ -144,12 +145,12 @@ func TestWhileRowsAreCarried(t *testing.T) {
 		if done, err := s.Finish(s.ctx, now); done || err != nil || !s.where(company).Carrying() {
 			t.Errorf("ended although rows are left: %t, %v", done, err)
 		}
-		_, err = s.Flip(s.ctx, company, "ap-south")
+		_, err = s.Flip(s.ctx, access.Operator("test"), company, "ap-south")
 		wantCode(t, err, punch.Conflict)
-		if same, err := s.Flip(s.ctx, company, "eu-west"); err != nil || same != now {
+		if same, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west"); err != nil || same != now {
 			t.Errorf("flipped again: %+v, %v, want %+v", same, err, now)
 		}
-		back, err := s.Flip(s.ctx, company, "us-east")
+		back, err := s.Flip(s.ctx, access.Operator("test"), company, "us-east")
 		if err != nil || back.From != "eu-west" || back.Epoch != 3 {
 			t.Fatalf("reversed: %+v, %v", back, err)
 		}
@@ -241,7 +242,7 @@ func TestReversedUnderWay(t *testing.T) {
 			ended <- err
 		}()
 		<-carried
-		back, err := s.Flip(s.ctx, company, "us-east")
+		back, err := s.Flip(s.ctx, access.Operator("test"), company, "us-east")
 		close(turned)
 		if err != nil || back.From != "eu-west" {
 			t.Fatalf("%+v, %v", back, err)
@@ -261,7 +262,7 @@ func TestUnlikeRowsStopTheMove(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *store) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 30)
-		if _, err := s.Flip(s.ctx, company, "eu-west"); err != nil {
+		if _, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west"); err != nil {
 			t.Fatal(err)
 		}
 		key := items[7].Key()

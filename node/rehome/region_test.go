@@ -12,6 +12,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
@@ -66,7 +67,7 @@ func (s *store) aFourthRegionComesAndGoes() {
 	s.startMoveToFourth(homes[1])
 	// A move that has left for another region must go there.
 	leaving, _ := s.fill(homes[2], 10)
-	if _, err := s.Flip(s.ctx, homes[2], "ap-south"); err != nil {
+	if _, err := s.Flip(s.ctx, access.Operator("test"), homes[2], "ap-south"); err != nil {
 		t.Fatal(err)
 	}
 	stale = s.where(homes[3])
@@ -106,7 +107,7 @@ func (s *store) startMoveToFourth(company string) {
 		s.t.Fatal(err)
 	}
 	s.fill(company, 5)
-	if _, err := s.Flip(s.ctx, company, fourth); err != nil {
+	if _, err := s.Flip(s.ctx, access.Operator("test"), company, fourth); err != nil {
 		s.t.Fatal(err)
 	}
 }

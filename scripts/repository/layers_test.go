@@ -111,7 +111,7 @@ var layers = []layer{
 		reason: "The folder region decides where work is done, and knows nothing of the node that does it.",
 	},
 	{
-		name: cluster, mayImport: []string{cluster, "region/...", "node/peer/peerpb"},
+		name: cluster, mayImport: []string{cluster, "region/...", "node/peer/peerpb", "node/internal/access"},
 		packages: []string{
 			"node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
 			"node/rehome", "node/backup", "node/internal/routing/...",

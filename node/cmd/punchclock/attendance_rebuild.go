@@ -93,7 +93,7 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := db.AuditRebuild(ctx, c.Company, from, to); err != nil {
+	if err := db.AuditRebuild(ctx, c.actor(), c.Company, from, to); err != nil {
 		return err
 	}
 

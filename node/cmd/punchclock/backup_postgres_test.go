@@ -163,7 +163,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 func runOnDatabase(t *testing.T, url string, args ...string) (string, error) {
 	t.Helper()
 	var out strings.Builder
-	parser := newParser(asOperator(t.Context(), "test"), &commands{}, &out)
+	parser := newParser(t.Context(), &commands{}, &out)
 	chosen, err := parser.Parse(append(args, "--database-url="+url, fmt.Sprint("--insecure=", strings.Contains(url, "sslmode=disable"))))
 	if err == nil {
 		err = chosen.Run()

@@ -56,7 +56,7 @@ func (c *createCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer done()
 	company := crdb.Company{ID: c.ID, Name: c.Name, HomeRegion: c.HomeRegion, TimeZone: c.TimeZone}
-	if err := firstrun.CreateCompany(ctx, db, company); err != nil {
+	if err := firstrun.CreateCompany(ctx, db, c.actor(), company); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "company %s has its home in %s\n", c.ID, c.HomeRegion)
@@ -178,7 +178,7 @@ func (c *setZoneCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.SetZone(ctx, c.ID, c.Zone, c.Rebuild)
+	company, err := db.SetZone(ctx, c.actor(), c.ID, c.Zone, c.Rebuild)
 	if err != nil {
 		return err
 	}
@@ -216,7 +216,7 @@ func (c *importCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	bar := importBar(c.File, "companies")
 	result, err := companies.Import(ctx, c.File, companies.Deps{
-		Store: db, Regions: regions, Options: options, DryRun: c.DryRun, Progress: func(n int64) { _ = bar.Set64(n) },
+		Store: db, By: c.actor(), Regions: regions, Options: options, DryRun: c.DryRun, Progress: func(n int64) { _ = bar.Set64(n) },
 	})
 	_ = bar.Finish() // a failure to draw the bar does not fail the import
 	if result.Report == nil {

@@ -35,7 +35,7 @@ func (c *closeCommand) Run(ctx context.Context, out io.Writer) error {
 	if report.AskedAt.IsZero() && !report.States.Has(state.Closed) && !c.WithoutRequest {
 		return fmt.Errorf("no owner of company %s has asked to close it; an owner can do that in Settings, or you can add --without-request", c.ID)
 	}
-	if err := db.CloseCompany(ctx, c.ID); err != nil {
+	if err := db.CloseCompany(ctx, c.actor(), c.ID); err != nil {
 		return err
 	}
 	if report, err = db.States(ctx, c.ID); err != nil {
@@ -56,7 +56,7 @@ func (c *reopenCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	reopened, err := db.ReopenCompany(ctx, c.ID)
+	reopened, err := db.ReopenCompany(ctx, c.actor(), c.ID)
 	switch {
 	case err != nil:
 	case reopened:
@@ -78,7 +78,7 @@ func (c *eraseCompanyCommand) Run(ctx context.Context, out io.Writer) error {
 	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
 		deleted := crdb.Rows{}
 		next := time.Now().Add(progressEvery)
-		err := db.EraseCompany(ctx, c.ID, func(table string, rows int) {
+		err := db.EraseCompany(ctx, c.actor(), c.ID, func(table string, rows int) {
 			deleted[table] += rows
 			if time.Now().After(next) {
 				next = time.Now().Add(progressEvery)

@@ -51,7 +51,7 @@ func (c *exportCompanyCommand) write(ctx context.Context, w io.Writer, keys *sea
 		if _, err := db.Switches(ctx); err != nil { // Switches also loads the value that ResendSince returns
 			return err
 		}
-		export, err := takeout.Begin(ctx, db, c.ID, keys, db.ResendSince())
+		export, err := takeout.Begin(ctx, db, c.actor(), c.ID, keys, db.ResendSince())
 		if err == nil {
 			manifest, err = export.Write(ctx, w)
 		}

@@ -55,7 +55,7 @@ func (c *moving) run(
 	defer db.Close()
 
 	bar := progress{terminal: term.IsTerminal(int(os.Stderr.Fd())), began: time.Now()}
-	deps := rehome.Deps{Store: db, Log: log, Meter: telemetry.MeterProvider, Progress: bar.add}
+	deps := rehome.Deps{Store: db, By: c.actor(), Log: log, Meter: telemetry.MeterProvider, Progress: bar.add}
 	mover, err := rehome.New(rehome.Config{Batch: c.Batch, Parallel: parallel}, deps)
 	if err != nil {
 		return err

@@ -99,7 +99,7 @@ func (c *releaseCommand) Run(ctx context.Context, out io.Writer) error {
 	var failed []error
 	released := 0
 	for _, company := range companies {
-		if changed, err := release(ctx, company); err != nil {
+		if changed, err := release(ctx, c.actor(), company); err != nil {
 			failed = append(failed, fmt.Errorf("company %s: %w", company, err))
 		} else if changed {
 			released++

@@ -39,7 +39,7 @@ func (c *signUpCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer db.Close()
 	cfg := signup.Config{Secret: strings.TrimSpace(string(secret)), Origin: origin.String()}
-	handler, err := signup.New(cfg, signup.Deps{DB: db, Log: slog.New(slog.NewTextHandler(os.Stderr, nil)), Clock: time.Now})
+	handler, err := signup.New(cfg, signup.Deps{DB: db, By: c.actor(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil)), Clock: time.Now})
 	if err != nil {
 		return err
 	}

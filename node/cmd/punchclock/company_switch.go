@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -9,8 +10,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -29,19 +30,12 @@ type acting struct {
 	By string `help:"Who makes the change, for the audit log and 'company show'. The default is this account and host."`
 }
 
-// begin is database.begin, except that changes are attributed to the person whom --by names.
-func (c *acting) begin(ctx context.Context) (context.Context, *crdb.DB, func(), error) {
-	if c.By != "" {
-		ctx = asOperator(ctx, c.By)
-	}
-	return c.database.begin(ctx)
-}
+// actor returns the operator whom --by names, or else this account. The name is not verified; the rights of the database
+// account decide what the command may do.
+func (c *acting) actor() access.Actor { return access.Operator(cmp.Or(c.By, account())) }
 
-// asOperator returns a context whose changes the audit log attributes to the named operator. The name is not verified;
-// the rights of the database account decide what the command may do.
-func asOperator(ctx context.Context, name string) context.Context {
-	return board.WithActor(ctx, board.Actor{Name: name, Role: "operator"})
-}
+// actor returns this account as the operator of a command that has no --by.
+func (*database) actor() access.Actor { return access.Operator(account()) }
 
 // account returns the current user and host as user@host.
 func account() string {
@@ -69,7 +63,7 @@ func (c *suspendCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.Suspend(ctx, c.ID, crdb.Suspension{Until: c.Until, Reason: c.Reason})
+	company, err := db.Suspend(ctx, c.actor(), c.ID, crdb.Suspension{Until: c.Until, Reason: c.Reason})
 	if err != nil {
 		return err
 	}
@@ -86,7 +80,7 @@ func (c *resumeCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.Resume(ctx, c.ID)
+	company, err := db.Resume(ctx, c.actor(), c.ID)
 	if err != nil {
 		return err
 	}
@@ -110,7 +104,7 @@ func (c *limitCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.LimitRate(ctx, c.ID, rate)
+	company, err := db.LimitRate(ctx, c.actor(), c.ID, rate)
 	if err != nil {
 		return err
 	}
@@ -234,7 +228,7 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	printResending(out, asked)
 	if c.StopWaiting {
-		return stopWaiting(ctx, out, db)
+		return stopWaiting(ctx, c.actor(), out, db)
 	}
 	if changed {
 		fmt.Fprintln(out, "a company's totals are incomplete until its owner stops waiting on the page Today; --stop-waiting does it for all")
@@ -243,13 +237,13 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 // stopWaiting retires store.RestoreSource in every company, so that totals no longer wait for devices to resend.
-func stopWaiting(ctx context.Context, out io.Writer, db *crdb.DB) error {
+func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *crdb.DB) error {
 	companies, err := companiesWithData(ctx, db)
 	if err != nil {
 		return err
 	}
 	for _, company := range companies {
-		if err := db.RetireSource(ctx, company, store.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
+		if err := db.RetireSource(ctx, by, company, store.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
 			return fmt.Errorf("company %s: %w; run the command again", company, err)
 		}
 	}

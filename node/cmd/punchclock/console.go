@@ -50,7 +50,7 @@ func (c *consoleCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	defer db.Close()
 	m := &moves{db: db, log: slog.New(slog.NewTextHandler(os.Stderr, nil))}
-	if m.mover, err = rehome.New(cfg, rehome.Deps{Store: db, Log: m.log, Meter: metricnoop.NewMeterProvider()}); err != nil {
+	if m.mover, err = rehome.New(cfg, rehome.Deps{Store: db, By: c.actor(), Log: m.log, Meter: metricnoop.NewMeterProvider()}); err != nil {
 		return err
 	}
 	m.running.SetLimit(cfg.Parallel)
@@ -59,11 +59,11 @@ func (c *consoleCommand) Run(ctx context.Context, out io.Writer) error {
 	handler, err := adminapi.NewProxy(adminapi.ProxyDeps{
 		Secret: secret, Node: node, Pages: pages,
 		Suspend: func(ctx context.Context, id string) error {
-			_, err := db.Suspend(ctx, id, crdb.Suspension{})
+			_, err := db.Suspend(ctx, c.actor(), id, crdb.Suspension{})
 			return err
 		},
 		Resume: func(ctx context.Context, id string) error {
-			_, err := db.Resume(ctx, id)
+			_, err := db.Resume(ctx, c.actor(), id)
 			return err
 		},
 		Move: func(request context.Context, id, to string) error { return m.begin(ctx, request, id, to) },

@@ -55,7 +55,7 @@ func (c *createCodeCommand) Run(ctx context.Context, out io.Writer) error {
 		}
 		code := enrol.NewCode()
 		digest, _ := enrol.CodeDigest(code)
-		if err := db.AddCode(ctx, digest, s); err != nil {
+		if err := db.AddCode(ctx, c.actor(), digest, s); err != nil {
 			return fmt.Errorf("%q: %w", subject, err)
 		}
 		line := subject + "\t" + code

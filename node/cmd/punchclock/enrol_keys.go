@@ -9,9 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -67,7 +65,7 @@ func (c *revoking) endKeys(ctx context.Context, db *crdb.DB, out io.Writer, subj
 	if err != nil {
 		return 0, err
 	}
-	by := access.Operator(board.ActorOf(ctx))
+	by := c.actor()
 	by.Company = c.Company
 	for _, key := range keys {
 		if key.ID != name && key.Label != name {

@@ -34,10 +34,10 @@ func (c *enrolOwnerCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if _, err := firstrun.MakeOwner(ctx, db, &company, firstrun.Owner{ID: c.Employee, Name: c.OwnerName}); err != nil {
+	if _, err := firstrun.MakeOwner(ctx, db, c.actor(), &company, firstrun.Owner{ID: c.Employee, Name: c.OwnerName}); err != nil {
 		return err
 	}
-	code, err := firstrun.Invite(ctx, db, c.Company, c.Employee, enrol.DefaultValid)
+	code, err := firstrun.Invite(ctx, db, c.actor(), c.Company, c.Employee, enrol.DefaultValid)
 	if err != nil {
 		return err
 	}

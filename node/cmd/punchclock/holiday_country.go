@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
@@ -90,7 +91,8 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 
-	in, err := rosterfile.Begin(ctx, db, roster.Change{Company: c.Company, Rebuild: c.Rebuild, DryRun: c.DryRun}, time.Now())
+	how := roster.Change{Company: c.Company, Rebuild: c.Rebuild, DryRun: c.DryRun}
+	in, err := rosterfile.Begin(ctx, db, change.Request{Change: how, By: c.actor()}, time.Now())
 	if err != nil {
 		return err
 	}
@@ -98,7 +100,7 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintln(out, "dry run: nothing is stored; the result would be")
 	}
 	fmt.Fprintf(out, "%s, %d, in the calendar %q\n", place.Name, c.Year, calendar)
-	ctx, preview := withPreview(ctx, db, in.Change)
+	preview := previewOf(ctx, db, in)
 	if err := c.add(ctx, out, in, calendar, days); err != nil {
 		return err
 	}

@@ -7,22 +7,23 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 )
 
 // previewPatience is how long a dry run compares days. It allows for a database in another region.
 const previewPatience = 2 * time.Minute
 
-// withPreview returns a context that collects what a dry run would store, and a function that prints the effect of all that.
+// previewOf collects what the dry run of an import would store, and returns a function that prints the effect of all that.
 // For a change that is no dry run, the function prints nothing.
-func withPreview(ctx context.Context, db *crdb.DB, how roster.Change) (context.Context, func(io.Writer) error) {
+func previewOf(ctx context.Context, db *crdb.DB, in rosterfile.Import) func(io.Writer) error {
+	how := in.Change
 	if !how.DryRun {
-		return ctx, func(io.Writer) error { return nil }
+		return func(io.Writer) error { return nil }
 	}
 	var draft effect.Draft
-	return change.WithObserver(ctx, draft.AddPlan), func(out io.Writer) error {
+	in.Request.Observe = draft.AddPlan
+	return func(out io.Writer) error {
 		home, err := db.Home(ctx, how.Company)
 		if err != nil {
 			return err

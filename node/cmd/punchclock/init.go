@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
@@ -231,7 +232,7 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		return "", err
 	}
 	defer db.Close()
-	if company, err = firstrun.EnsureCompany(ctx, db, company); err != nil {
+	if company, err = firstrun.EnsureCompany(ctx, db, access.Operator(account()), company); err != nil {
 		return "", err
 	}
 	if c.TimeZone != "" && c.TimeZone != company.TimeZone {
@@ -245,11 +246,11 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 			return fmt.Sprintf("Punchclock is at %s/board. If the first owner is locked out, run:\n\n  %s enrol owner %s owner\n\n",
 				origin, withSettings(m), company.ID), err
 		}
-		if err := firstrun.EndFirstLinks(ctx, db, company.ID); err != nil {
+		if err := firstrun.EndFirstLinks(ctx, db, access.Operator(account()), company.ID); err != nil {
 			return "", err
 		}
 	}
-	owner, err := firstrun.MakeOwner(ctx, db, &company, firstrun.Owner{ID: c.Owner, Name: c.OwnerName})
+	owner, err := firstrun.MakeOwner(ctx, db, access.Operator(account()), &company, firstrun.Owner{ID: c.Owner, Name: c.OwnerName})
 	if errors.Is(err, firstrun.ErrNoOwner) {
 		return fmt.Sprintf("The company is already set up; %s.\n", err), nil
 	}
@@ -261,7 +262,7 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		fmt.Fprintf(out, "The owner's devices and unused links keep working. If one is lost, sign out everywhere, then run init again:\n\n  %s\n\n", revoke)
 	}
 
-	code, err := firstrun.Invite(ctx, db, company.ID, owner, 24*time.Hour)
+	code, err := firstrun.Invite(ctx, db, access.Operator(account()), company.ID, owner, 24*time.Hour)
 	return fmt.Sprintf("Open this link to sign in as the owner. It works once, within 24 hours:\n\n  %s/board#code=%s\n\n", origin, code), err
 }
 

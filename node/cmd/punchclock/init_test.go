@@ -39,7 +39,7 @@ func TestInitAsAService(t *testing.T) {
 		t.Helper()
 		var out strings.Builder
 		c.Company = "shop"
-		err := c.setUp(asOperator(t.Context(), "test"), &out, m)
+		err := c.setUp(t.Context(), &out, m)
 		if got := fmt.Sprint(&out, err); !strings.Contains(got, want) {
 			t.Fatalf("init %+v printed %q, want %q", c, got, want)
 		}

@@ -141,7 +141,6 @@ func run(ctx context.Context, args []string) int {
 		return fail(err, exitInvalid)
 	}
 
-	ctx = asOperator(ctx, account())
 	app := commands{Node: nodeCommand{clock: clock}}
 	parser := newParser(ctx, &app, os.Stdout)
 	// A parser cannot read a command line twice: it would then leave out the names of files.

@@ -6,11 +6,9 @@ import (
 	"io"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -75,7 +73,7 @@ func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendanc
 		return result, err
 	}
 	err = c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, begun rosterfile.Import) (_ rosterfile.Result, err error) {
-		in := &movein.Import{Roster: begun, Store: store.Of(begun.Store), By: access.Operator(board.ActorOf(ctx)), Options: options, Date: date}
+		in := &movein.Import{Roster: begun, Store: begun.Store.(*crdb.DB), Options: options, Date: date}
 		result, err = read(in, ctx, c.File)
 		return result.Result, err
 	})

@@ -11,7 +11,6 @@ import (
 	"go.opentelemetry.io/otel"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/overload/reserve"
 	"github.com/punchclock/punchclock/node/internal/tempo"
@@ -40,5 +39,5 @@ func (c *nodeCommand) Run(ctx context.Context) error {
 	if c.Development {
 		ctx = tempo.Named(ctx, os.Getenv(tempo.Variable))
 	}
-	return n.Run(board.WithActor(ctx, board.Node))
+	return n.Run(ctx)
 }

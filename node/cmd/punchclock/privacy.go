@@ -29,9 +29,6 @@ const eraseTimeout = 24 * time.Hour
 
 // run opens the database for background work.
 func (c *privacy) run(ctx context.Context, do func(context.Context, *crdb.DB) error) error {
-	if c.By != "" {
-		ctx = asOperator(ctx, c.By)
-	}
 	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
 	defer cancel()
 	db, err := c.open(ctx, 1)
@@ -58,7 +55,7 @@ type employeeExport struct {
 func (c *employeeExport) Run(ctx context.Context, out io.Writer) error {
 	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
 		rows := crdb.Rows{}
-		if err := db.ExportEmployee(ctx, c.Company, c.Employee, func(table string, row jsontext.Value) error {
+		if err := db.ExportEmployee(ctx, c.actor(), c.Company, c.Employee, func(table string, row jsontext.Value) error {
 			rows[table]++
 			_, err := fmt.Fprintf(out, "{\"table\":%q,\"row\":%s}\n", table, usertext.EscapeJSON(row))
 			return err
@@ -85,7 +82,7 @@ type employeeErase struct {
 // Run implements the command.
 func (c *employeeErase) Run(ctx context.Context, out io.Writer) error {
 	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
-		done, err := db.EraseEmployee(ctx, c.Company, c.Employee, c.Reason)
+		done, err := db.EraseEmployee(ctx, c.actor(), c.Company, c.Employee, c.Reason)
 		if err != nil {
 			return fmt.Errorf("%w; an erasure that has begun goes on when the command runs again", err)
 		}
@@ -130,7 +127,7 @@ func (c *retentionSet) Run(ctx context.Context, out io.Writer) error {
 		return punch.InvalidField("months", "must be %d to %d, or forever, is %q", crdb.MinRetention, crdb.MaxRetention, c.Months)
 	}
 	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
-		if err := db.SetRetention(ctx, c.Company, months); err != nil {
+		if err := db.SetRetention(ctx, c.actor(), c.Company, months); err != nil {
 			return err
 		}
 		_, err := fmt.Fprintf(out, "company %s keeps its attendance %s\n", c.Company, keeps(months))
@@ -163,7 +160,7 @@ func (c *retentionApply) Run(ctx context.Context, out io.Writer) error {
 			errs = append(errs, err) // an unreachable region does not stop the others
 		}
 		for _, company := range companies {
-			r, err := db.ApplyRetention(ctx, company, attendance.DateOf(time.Now().UTC()), c.DryRun)
+			r, err := db.ApplyRetention(ctx, c.actor(), company, attendance.DateOf(time.Now().UTC()), c.DryRun)
 			if err != nil { // for example, the company is moving; the other companies still get their turn
 				errs = append(errs, fmt.Errorf("company %s: %w; run the command again", company, err))
 				continue

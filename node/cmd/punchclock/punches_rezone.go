@@ -9,8 +9,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rezone"
 	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -92,7 +94,8 @@ func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *crdb.DB, 
 	moves = slices.DeleteFunc(moves, func(m rezone.Move) bool { return len(c.Source) > 0 && !slices.Contains(c.Source, m.Source) })
 	for _, m := range moves {
 		if c.Move {
-			if _, _, err := db.AddCorrection(ctx, home, c.Company, span.Employee, m.Correction()); err != nil {
+			request := &change.Request{Change: roster.Change{Company: c.Company}, By: c.actor(), Home: home}
+			if _, err := db.Apply(ctx, request, change.Correction{Employee: span.Employee, Correction: m.Correction()}); err != nil {
 				return 0, fmt.Errorf("%w (--move needs the database account of the nodes)", err)
 			}
 		}

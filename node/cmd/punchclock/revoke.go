@@ -62,7 +62,7 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 			c.found = append(c.found, subject)
 			continue
 		}
-		own, err := db.EndSessions(ctx, c.Company, role, subject)
+		own, err := db.EndSessions(ctx, c.actor(), c.Company, role, subject)
 		if err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 
 func (c *revoking) endOrListEnrolled(ctx context.Context, db *crdb.DB, out io.Writer, manager string) (ended int, err error) {
 	if c.Enrolled {
-		return db.EndEnrolledBy(ctx, c.Company, manager)
+		return db.EndEnrolledBy(ctx, c.actor(), c.Company, manager)
 	}
 	list, err := db.EnrolledBy(ctx, c.Company, manager)
 	if len(list) > 0 {

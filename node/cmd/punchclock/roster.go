@@ -13,6 +13,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -142,25 +143,25 @@ const importMemory = 240 << 20
 
 // save runs an import and prints what happened to each entry.
 func (c *rostering) save(
-	ctx context.Context, out io.Writer, change roster.Change, read func(context.Context, rosterfile.Import) (rosterfile.Result, error),
+	ctx context.Context, out io.Writer, how roster.Change, read func(context.Context, rosterfile.Import) (rosterfile.Result, error),
 ) error {
 	ctx, db, done, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	change.Rebuild = c.Rebuild
-	in, err := rosterfile.Begin(ctx, db, change, time.Now())
+	how.Rebuild = c.Rebuild
+	in, err := rosterfile.Begin(ctx, db, change.Request{Change: how, By: c.actor()}, time.Now())
 	if err != nil {
 		return err
 	}
-	ctx, preview := withPreview(ctx, db, in.Change)
+	preview := previewOf(ctx, db, in)
 	result, err := read(ctx, in)
 	if err != nil && result.Read == 0 {
 		return err
 	}
 
-	(&importFlags{DryRun: change.DryRun}).printReport(out, result.Report)
+	(&importFlags{DryRun: how.DryRun}).printReport(out, result.Report)
 	for _, planned := range result.Planned {
 		fmt.Fprintln(out, planned)
 	}

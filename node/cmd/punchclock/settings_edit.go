@@ -6,13 +6,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
-// settingsEdit is the roster.Store of a command that edits only a part of the settings. It uses nothing of the imported
+// settingsEdit is the rosterfile.Store of a command that edits only a part of the settings. It uses nothing of the imported
 // versions but their dates. Under the company's lock it applies edit to the settings that are in effect on each date, so
 // that a concurrent change made since the command read the settings is not lost.
 type settingsEdit struct {
@@ -20,10 +18,13 @@ type settingsEdit struct {
 	edit func(*attendance.Settings)
 }
 
-// SaveSettings implements roster.Store.
-func (e settingsEdit) SaveSettings(ctx context.Context, c roster.Change, list []attendance.Settings) ([]roster.Outcome, error) {
-	r := change.Request{Change: c, By: access.Operator(board.ActorOf(ctx))}
-	plan, err := e.DB.Apply(ctx, &r, change.Rules(func(stored *attendance.RuleSet) (d settings.Draft, _ error) {
+// Apply implements rosterfile.Store.
+func (e settingsEdit) Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error) {
+	list, isSettings := c.(change.Settings)
+	if !isSettings {
+		return e.DB.Apply(ctx, r, c)
+	}
+	return e.DB.Apply(ctx, r, change.Rules(func(stored *attendance.RuleSet) (d settings.Draft, _ error) {
 		company := board.Company{Settings: stored.Settings}
 		for i := range list {
 			s := company.On(list[i].EffectiveFrom)
@@ -33,8 +34,4 @@ func (e settingsEdit) SaveSettings(ctx context.Context, c roster.Change, list []
 		}
 		return d, nil
 	}))
-	if err != nil {
-		return nil, err
-	}
-	return plan.Outcomes, nil
 }

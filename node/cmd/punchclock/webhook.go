@@ -54,7 +54,7 @@ func (c *addWebhookCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	next, err := db.AddWebhook(ctx, w)
+	next, err := db.AddWebhook(ctx, c.actor(), w)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (c *rotateWebhookCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	if err := db.RotateWebhook(ctx, feed.Webhook{Company: c.ID, Name: c.Name, Secret: secret}, c.Overlap); err != nil {
+	if err := db.RotateWebhook(ctx, c.actor(), feed.Webhook{Company: c.ID, Name: c.Name, Secret: secret}, c.Overlap); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "webhook %s of company %s has a new secret; the previous one also signs for %s\n", c.Name, c.ID, c.Overlap)
@@ -148,7 +148,7 @@ func (c *removeWebhookCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	if err := db.RemoveWebhook(ctx, c.ID, c.Name); err != nil {
+	if err := db.RemoveWebhook(ctx, c.actor(), c.ID, c.Name); err != nil {
 		return err
 	}
 	fmt.Fprintf(out, "webhook %s of company %s is removed\n", c.Name, c.ID)
@@ -170,7 +170,7 @@ func (c *replayWebhookCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	dead, err := db.ReplayWebhook(ctx, c.ID, c.Name, c.From)
+	dead, err := db.ReplayWebhook(ctx, c.actor(), c.ID, c.Name, c.From)
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,8 @@ type Actor struct {
 	auth.Identity
 	// Logged names the actor in the audit log.
 	Logged board.Actor
+	// Session is the digest of the session token that the actor has shown, if any. New credentials record it as their origin.
+	Session string
 }
 
 // Caller returns the actor who holds a token.
@@ -22,12 +24,20 @@ func Caller(id auth.Identity) Actor {
 	if id.Has(auth.Owner) && !id.Has(auth.Operator) {
 		role = auth.Owner
 	}
-	return Actor{id, board.Actor{Name: id.Subject, Role: string(role)}}
+	return Actor{Identity: id, Logged: board.Actor{Name: id.Subject, Role: string(role)}}
 }
 
-// Operator returns the actor for a command or a Go program. These act as an operator, because they hold the database's
-// credentials.
-func Operator(logged board.Actor) Actor { return Actor{auth.Identity{Role: auth.Operator}, logged} }
+// Operator returns the actor for a command, which acts as an operator because it holds the database's credentials. The name
+// is for the audit log, and is not verified.
+func Operator(name string) Actor {
+	return Actor{Identity: auth.Identity{Role: auth.Operator}, Logged: board.Actor{Name: name, Role: string(auth.Operator)}}
+}
+
+// Named returns an actor without rights. It names in the audit log someone who has shown no token, but a code or a link.
+func Named(name, role string) Actor { return Actor{Logged: board.Actor{Name: name, Role: role}} }
+
+// Node is the actor of the changes that a node makes by itself.
+var Node = Named("node", "node")
 
 // Governs reports whether the actor is an owner or an operator.
 func (a Actor) Governs() bool { return a.Has(auth.Owner) || a.Has(auth.Operator) }

@@ -4,12 +4,11 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 var (
-	operator    = Operator(board.Node)
+	operator    = Operator("ops")
 	owner       = Caller(auth.Identity{Subject: "olga", Employee: "olga", Role: auth.Employee}.WithRoles(auth.Owner))
 	manager     = Caller(auth.Identity{Subject: "mia", Role: auth.Manager})
 	teamManager = Caller(auth.Identity{Subject: "lea", Role: auth.Manager, Team: "bar"})

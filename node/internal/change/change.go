@@ -60,6 +60,8 @@ type Request struct {
 	// Home is where the caller expects the company, which spares the store a lookup. The change fails with NotHome if the
 	// company is elsewhere. If Home is empty, the store finds the company itself.
 	Home region.Name
+	// Observe, unless it is nil, gets the plan of a dry run. An import makes many changes, and its preview needs them all.
+	Observe func(*Plan)
 }
 
 // Needs validates a change, and returns what must be loaded to decide it.

@@ -11,7 +11,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
@@ -24,7 +23,7 @@ import (
 var (
 	now      = time.Date(2027, 3, 10, 12, 0, 0, 0, time.UTC)
 	today    = attendance.DateOf(now)
-	operator = &Request{By: access.Operator(board.Node)}
+	operator = &Request{By: access.Operator("ops")}
 	mia      = &Request{By: access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager})}
 )
 

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/punch"
@@ -27,7 +28,7 @@ const firstOwner = "owner"
 var ErrNoOwner = errors.New("for a sign-in link, run init again with --owner and the employee id of the owner")
 
 // EnsureCompany returns the company with the wanted id, and creates it only in a database that has no company.
-func EnsureCompany(ctx context.Context, db *crdb.DB, want crdb.Company) (crdb.Company, error) {
+func EnsureCompany(ctx context.Context, db *crdb.DB, by access.Actor, want crdb.Company) (crdb.Company, error) {
 	if have, err := db.Company(ctx, want.ID); punch.CodeOf(err) != punch.UnknownCompany {
 		return have, err
 	}
@@ -38,13 +39,13 @@ func EnsureCompany(ctx context.Context, db *crdb.DB, want crdb.Company) (crdb.Co
 	if len(others) > 0 {
 		return want, fmt.Errorf("the database has companies, but not %s; name yours, as in --company %s", want.ID, others[0].ID)
 	}
-	outcomes, err := db.CreateCompanies(ctx, []crdb.Company{want})
+	outcomes, err := db.CreateCompanies(ctx, by, []crdb.Company{want})
 	return want, errors.Join(append(outcomes, err)...)
 }
 
 // CreateCompany validates and stores a company. It also succeeds if the company exists with the same values, so success
 // does not show that the company belongs to the caller.
-func CreateCompany(ctx context.Context, db *crdb.DB, company crdb.Company) error {
+func CreateCompany(ctx context.Context, db *crdb.DB, by access.Actor, company crdb.Company) error {
 	regions, err := db.Regions(ctx)
 	if err != nil {
 		return err
@@ -52,7 +53,7 @@ func CreateCompany(ctx context.Context, db *crdb.DB, company crdb.Company) error
 	if err := company.Validate(regions); err != nil {
 		return err
 	}
-	outcomes, err := db.CreateCompanies(ctx, []crdb.Company{company})
+	outcomes, err := db.CreateCompanies(ctx, by, []crdb.Company{company})
 	if err != nil {
 		return err
 	}
@@ -68,7 +69,7 @@ type Owner struct {
 // MakeOwner gives a person the owner's role, and returns their id. Two more rules apply once the set-up guide is
 // finished. The role goes only to a person whom who.ID names, because the first owner may have handed the company over.
 // And a missing person is added to the roster only if who.Name is given, because the id may be mistyped.
-func MakeOwner(ctx context.Context, db *crdb.DB, c *crdb.Company, who Owner) (string, error) {
+func MakeOwner(ctx context.Context, db *crdb.DB, by access.Actor, c *crdb.Company, who Owner) (string, error) {
 	p, _, err := db.Profile(ctx, c.HomeRegion, c.ID, board.Look{Fresh: true})
 	if err != nil {
 		return "", err
@@ -81,12 +82,14 @@ func MakeOwner(ctx context.Context, db *crdb.DB, c *crdb.Company, who Owner) (st
 	case missing && p.SetupDone && who.Name == "":
 		err = fmt.Errorf("%w; correct the id, or add this person with --owner-name 'Full Name'", err)
 	case missing:
-		err = addPerson(ctx, db, c.ID, roster.Employee{ID: id, Name: cmp.Or(who.Name, id)}, p.SetupDone)
+		err = addPerson(ctx, db, by, c.ID, roster.Employee{ID: id, Name: cmp.Or(who.Name, id)}, p.SetupDone)
 	}
 	if err != nil {
 		return "", err
 	}
-	return id, db.SetRoles(ctx, c.ID, id, access.Grant{Roles: []auth.Role{auth.Owner}}, "")
+	request := &change.Request{Change: roster.Change{Company: c.ID}, By: by}
+	_, err = db.Apply(ctx, request, change.Roles{Employee: id, Grant: access.Grant{Roles: []auth.Role{auth.Owner}}})
+	return id, err
 }
 
 // OwnerHasSignedIn reports whether anyone has used the link that init printed. A session may have ended since, but only an
@@ -101,20 +104,20 @@ func OwnerHasSignedIn(ctx context.Context, db *crdb.DB, c *crdb.Company) (bool, 
 }
 
 // EndFirstLinks ends the links that earlier runs of init have printed for the first owner, who must not have signed in yet.
-func EndFirstLinks(ctx context.Context, db *crdb.DB, company string) error {
+func EndFirstLinks(ctx context.Context, db *crdb.DB, by access.Actor, company string) error {
 	sessions, err := db.Sessions(ctx, company)
 	for i := 0; err == nil && i < len(sessions); i++ {
 		if sessions[i].Subject == firstOwner {
-			_, err = db.EndSessions(ctx, company, sessions[i].Role, firstOwner)
+			_, err = db.EndSessions(ctx, by, company, sessions[i].Role, firstOwner)
 		}
 	}
 	return err
 }
 
 // Invite returns a sign-in code for a person on the roster.
-func Invite(ctx context.Context, db *crdb.DB, company, id string, valid time.Duration) (string, error) {
+func Invite(ctx context.Context, db *crdb.DB, by access.Actor, company, id string, valid time.Duration) (string, error) {
 	now := punch.Microseconds(time.Now())
-	list, err := db.Invite(ctx, access.Invite{
+	list, err := db.InviteAs(ctx, by, access.Invite{
 		Company: company, Employees: []string{id}, CodeEnds: now.Add(valid), Ends: now.Add(enrol.DefaultSession),
 	})
 	if err != nil {
@@ -123,21 +126,21 @@ func Invite(ctx context.Context, db *crdb.DB, company, id string, valid time.Dur
 	return list[0].Code, nil
 }
 
-func addPerson(ctx context.Context, db *crdb.DB, company string, person roster.Employee, setupDone bool) error {
+func addPerson(ctx context.Context, db *crdb.DB, by access.Actor, company string, person roster.Employee, setupDone bool) error {
 	// The profile must say that set-up is unfinished before the person is added, because a company with an employee
 	// otherwise counts as set up.
+	in, err := rosterfile.Begin(ctx, db, change.Request{Change: roster.Change{Company: company}, By: by}, time.Now())
+	if err != nil {
+		return err
+	}
 	if !setupDone {
-		if err := db.PatchProfile(ctx, company, settings.ProfilePatch{SetupDone: new(false)}); err != nil {
+		if _, err := in.Apply(ctx, in.Change, change.Company{Profile: settings.ProfilePatch{SetupDone: new(false)}}); err != nil {
 			return err
 		}
 	}
-	in, err := rosterfile.Begin(ctx, db, roster.Change{Company: company}, time.Now())
+	plan, err := in.Apply(ctx, in.Change, change.Employees{person})
 	if err != nil {
 		return err
 	}
-	outcomes, err := db.SaveEmployees(ctx, in.Change, []roster.Employee{person})
-	if err != nil {
-		return err
-	}
-	return outcomes[0].Err
+	return plan.Outcomes[0].Err
 }

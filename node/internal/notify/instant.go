@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/tempo"
@@ -34,7 +35,7 @@ type InstantStore interface {
 	// PushChoice returns a person's choice, without the devices whose sessions have ended.
 	PushChoice(ctx context.Context, home, company, employee string) (Choice, error)
 	// EditPushChoice changes a person's choice. session is the digest of the caller's session, if she has one.
-	EditPushChoice(ctx context.Context, company, employee string, edit func(c *Choice, session string)) error
+	EditPushChoice(ctx context.Context, by access.Actor, company, employee string, edit func(c *Choice, session string)) error
 	// PushSecret returns the deployment's secret for webpush.NewSigner, and makes it if there is none.
 	PushSecret(ctx context.Context) (string, error)
 }

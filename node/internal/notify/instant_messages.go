@@ -11,6 +11,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify/webpush"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 )
@@ -143,7 +144,7 @@ func (p *instantPass) push(ctx context.Context, employee string, device *Device,
 	if status != http.StatusNotFound && status != http.StatusGone {
 		return err
 	}
-	return errors.Join(errGone, p.Store.EditPushChoice(ctx, p.company, employee, func(c *Choice, _ string) { c.Remove(device.ID()) }))
+	return errors.Join(errGone, p.Store.EditPushChoice(ctx, access.Node, p.company, employee, func(c *Choice, _ string) { c.Remove(device.ID()) }))
 }
 
 // post sends a notice to a webhook, in the form of a change that has no number.

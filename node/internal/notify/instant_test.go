@@ -21,6 +21,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/notify/webpush"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -128,7 +129,7 @@ func (m *morning) MarkSent(_ context.Context, _ string, list []*Notice, _ time.T
 
 func (m *morning) PushSecret(context.Context) (string, error) { return "secret", nil }
 
-func (m *morning) EditPushChoice(_ context.Context, _, employee string, _ func(*Choice, string)) error {
+func (m *morning) EditPushChoice(_ context.Context, _ access.Actor, _, employee string, _ func(*Choice, string)) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.gone = append(m.gone, employee)

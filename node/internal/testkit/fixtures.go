@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 )
 
@@ -18,14 +18,12 @@ const (
 	publicKeysFile = "jwks.json"
 )
 
-// asOperator names the actor for the audit log, as every command does.
-func asOperator(ctx context.Context) context.Context {
-	return board.WithActor(ctx, board.Actor{Name: "testkit", Role: "operator"})
-}
+// operator is the actor of the fixtures.
+var operator = access.Operator("testkit")
 
 // CreateCompany does what `punchclock company create` does.
 func (d *Deployment) CreateCompany(ctx context.Context, company crdb.Company) error {
-	outcomes, err := d.Store.CreateCompanies(asOperator(ctx), []crdb.Company{company})
+	outcomes, err := d.Store.CreateCompanies(ctx, operator, []crdb.Company{company})
 	if err != nil {
 		return err
 	}
@@ -34,15 +32,14 @@ func (d *Deployment) CreateCompany(ctx context.Context, company crdb.Company) er
 
 // OwnerCode does what `punchclock enrol owner` does: it makes an employee an owner, and returns a sign-in code.
 func (d *Deployment) OwnerCode(ctx context.Context, company, employee string) (string, error) {
-	ctx = asOperator(ctx)
 	stored, err := d.Store.Company(ctx, company)
 	if err != nil {
 		return "", err
 	}
-	if _, err := firstrun.MakeOwner(ctx, d.Store, &stored, firstrun.Owner{ID: employee}); err != nil {
+	if _, err := firstrun.MakeOwner(ctx, d.Store, operator, &stored, firstrun.Owner{ID: employee}); err != nil {
 		return "", err
 	}
-	return firstrun.Invite(ctx, d.Store, company, employee, enrol.DefaultValid)
+	return firstrun.Invite(ctx, d.Store, operator, company, employee, enrol.DefaultValid)
 }
 
 // Token returns a development token of a person or a device.

@@ -14,7 +14,6 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
@@ -92,7 +91,7 @@ func (d *Deployment) runNode(ctx context.Context, state *cluster.NodeState, sett
 	if err != nil {
 		return err
 	}
-	life, stop := context.WithCancel(board.WithActor(context.WithoutCancel(ctx), board.Node))
+	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
 	var failure error // may be read once ended is closed
 	go func() {

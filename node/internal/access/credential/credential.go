@@ -8,11 +8,12 @@
 package credential
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"strings"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/access"
 )
 
 // Kind is the kind of a credential. The API shows these values.
@@ -102,24 +103,14 @@ func SubjectOf(id string) string {
 	return subject
 }
 
-// Presented is what the caller of a request has shown.
-type Presented struct {
-	Proof Proof
-	Token string // the digest of a session's token, if Proof is BySession
-}
-
-type presentedKey struct{}
-
-// WithPresented returns a context in which new credentials record this origin. It travels in the context because several
-// methods that make credentials are released, and so cannot gain a parameter.
-func WithPresented(ctx context.Context, p Presented) context.Context {
-	return context.WithValue(ctx, presentedKey{}, p)
-}
-
-// PresentedIn returns what WithPresented has set. Without it, the caller is a command.
-func PresentedIn(ctx context.Context) Presented {
-	if p, ok := ctx.Value(presentedKey{}).(Presented); ok {
-		return p
+// ProofOf returns what an actor has shown, which a credential that she makes records as its origin.
+func ProofOf(by access.Actor) Proof {
+	switch {
+	case by.Session != "":
+		return BySession
+	case by.Subject == "":
+		return ByCommand
+	default:
+		return ByToken
 	}
-	return Presented{Proof: ByCommand}
 }

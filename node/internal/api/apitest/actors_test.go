@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 )
@@ -92,9 +93,9 @@ func TestTheLastCodeThatFitsCanBeStoredTwice(t *testing.T) {
 	var digest string
 	for range credential.MaxSessions {
 		digest, _ = enrol.CodeDigest(enrol.NewCode())
-		s.must(s.Env.Store.AddCode(t.Context(), digest, session))
+		s.must(s.Env.Store.AddCode(t.Context(), access.Operator("test"), digest, session))
 	}
-	if err := s.Env.Store.AddCode(t.Context(), digest, session); err != nil {
+	if err := s.Env.Store.AddCode(t.Context(), access.Operator("test"), digest, session); err != nil {
 		t.Errorf("repeating the last code gives %v, want it accepted", err)
 	}
 }

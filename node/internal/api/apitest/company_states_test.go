@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 )
@@ -152,7 +153,7 @@ func TestTheBoardOfAMovingCompanyShowsTheMorning(t *testing.T) {
 	operator, err := env.OpenAsSuperuser(t.Context(), home)
 	s.must(err)
 	defer operator.Close()
-	move, err := operator.Flip(t.Context(), s.Company, "us-east")
+	move, err := operator.Flip(t.Context(), access.Operator("test"), s.Company, "us-east")
 	s.must(err)
 	s.Punch(s.Token, "ben", "in", s.At(6, 5))
 	daysBefore := s.rowsOf("days")

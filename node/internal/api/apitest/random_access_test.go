@@ -127,7 +127,7 @@ func (g *accessGame) enrolManager(t turn) bool {
 	digest, _ := enrol.CodeDigest(code)
 	s := enrol.Session{Company: g.Company, Role: "manager", Subject: t.target, CodeEnds: g.Now.Add(time.Hour), Ends: g.Now.Add(2 * time.Hour)}
 	s.Maker, s.Sponsor = t.Maker()
-	return g.allowed(g.Env.Store.AddCode(g.T.Context(), digest, s)) && g.hold(secret{holder: t.holder, subject: t.target, code: code})
+	return g.allowed(g.Env.Store.AddCode(g.T.Context(), access.Operator("test"), digest, s)) && g.hold(secret{holder: t.holder, subject: t.target, code: code})
 }
 
 func (g *accessGame) reader(employee string) string {

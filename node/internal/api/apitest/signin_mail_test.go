@@ -9,6 +9,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/mailbox"
@@ -36,7 +37,7 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 		s.PostAs(by, "/v1/roster/employees", []object{{"employee": id, "name": id, "email": email}})
 		await("index of "+email, func() bool {
 			indexed := false
-			s.must(own.Store.ExportEmployee(t.Context(), s.Company, id, func(_ string, row jsontext.Value) error {
+			s.must(own.Store.ExportEmployee(t.Context(), access.Operator("test"), s.Company, id, func(_ string, row jsontext.Value) error {
 				indexed = indexed || strings.Contains(string(row), `"address"`)
 				return nil
 			}))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -171,7 +172,7 @@ func TestRatesLeaveWithTheCompanyAndAreErasedWithAPerson(t *testing.T) {
 	db, err := s.Env.OpenAsSuperuser(t.Context(), home)
 	s.must(err)
 	defer db.Close()
-	_, err = db.EraseEmployee(t.Context(), s.Company, "max", "asked for it")
+	_, err = db.EraseEmployee(t.Context(), access.Operator("test"), s.Company, "max", "asked for it")
 	s.must(err)
 	if all := exported(); strings.Contains(all, "8642.97") || strings.Contains(all, `"by":"max"`) || !strings.Contains(all, "7531.86") {
 		t.Error("after Max's erasure, the export must have Mia's rate, but neither his rate nor that he has set hers")

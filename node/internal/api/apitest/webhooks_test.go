@@ -16,6 +16,7 @@ import (
 	standard "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -41,7 +42,7 @@ func (s hookShop) addHook(name, url string, want int) string {
 }
 
 func (s hookShop) addOperatorsHook(name, url string) error {
-	_, err := s.Env.Store.AddWebhook(s.T.Context(), feed.Webhook{Company: s.Company, Name: name, URL: url, Secret: feed.NewSecret()})
+	_, err := s.Env.Store.AddWebhook(s.T.Context(), access.Operator("test"), feed.Webhook{Company: s.Company, Name: name, URL: url, Secret: feed.NewSecret()})
 	return err
 }
 
@@ -163,7 +164,7 @@ func TestOwnersWebhooksNeverReachAPrivateAddress(t *testing.T) {
 	s.addHook("direct", private+"/owner", 201)
 	Call[object](s.Shop, s.owner, "POST /v1/webhooks/direct/test", object{}, 204)
 	s.awaitResult("direct", "test no_public_address 0")
-	_, err := s.Env.Store.ReplayWebhook(t.Context(), s.Company, "direct", 1)
+	_, err := s.Env.Store.ReplayWebhook(t.Context(), access.Operator("test"), s.Company, "direct", 1)
 	s.must(err)
 	s.awaitResult("direct", "period no_public_address 0")
 }

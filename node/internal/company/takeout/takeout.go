@@ -13,6 +13,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
@@ -28,7 +29,7 @@ var readme string
 // Store is the database as an export needs it.
 type Store interface {
 	// BeginTakeout records the export in the audit log. It refuses a company that is moving.
-	BeginTakeout(ctx context.Context, company string) (Head, error)
+	BeginTakeout(ctx context.Context, by access.Actor, company string) (Head, error)
 	// TakeoutPage returns the rows of a table that follow a cursor, which is nil for the first page. The returned cursor is
 	// nil after the last page.
 	TakeoutPage(ctx context.Context, head *Head, table string, after Cursor) ([]jsontext.Value, Cursor, error)
@@ -71,8 +72,8 @@ type Export struct {
 
 // Begin begins an export, so that a caller can still refuse its request before it writes anything. keys may be nil, and
 // restoredFrom is the value of seal.Header.RestoredFrom.
-func Begin(ctx context.Context, store Store, company string, keys *seal.Keys, restoredFrom string) (*Export, error) {
-	head, err := store.BeginTakeout(ctx, company)
+func Begin(ctx context.Context, store Store, by access.Actor, company string, keys *seal.Keys, restoredFrom string) (*Export, error) {
+	head, err := store.BeginTakeout(ctx, by, company)
 	if err != nil {
 		return nil, err
 	}

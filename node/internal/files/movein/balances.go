@@ -41,7 +41,7 @@ func (in *Import) Balances(ctx context.Context, file io.Reader) (_ Result, err e
 		return Result{}, err
 	}
 	b := &balanceImport{Import: in}
-	if b.kinds, err = in.Store.LeaveKinds(ctx, in.Roster.Change.Company); err != nil {
+	if b.kinds, err = in.Roster.Store.LeaveKinds(ctx, in.Roster.Change.Company); err != nil {
 		return Result{}, err
 	}
 	r, err := table.Open(ctx, file, b.schema(), in.Options)

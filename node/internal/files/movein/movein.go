@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
@@ -41,20 +40,16 @@ const (
 	sameDate  table.Code = "same_date"
 )
 
-// Store is the part of store.Store that an import needs.
+// Store is the database as an import needs it, beyond what the import of a roster needs.
 type Store interface {
-	names.Store
-	ImportAnswers(ctx context.Context, company string) ([]table.Answer, error)
 	WageCurrency(ctx context.Context, company string) (string, error)
-	Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error)
 }
 
 // Import is the import of one file. A refused row does not stop the others. After an error the earlier batches stay
 // stored, and importing the file again leaves them unchanged.
 type Import struct {
-	Roster  rosterfile.Import // from roster.Begin
+	Roster  rosterfile.Import // from rosterfile.Begin
 	Store   Store
-	By      access.Actor
 	Options table.Options
 	// Date is the first date of a rota, or the date of balances or rates, where the file does not say.
 	Date attendance.Date
@@ -128,10 +123,10 @@ func (in *Import) prepare(ctx context.Context) (err error) {
 	in.Options.Ask = in.Options.Ask || in.Roster.Change.DryRun
 	in.Options.MaxBytes = cmp.Or(in.Options.MaxBytes, maxBytes)
 	in.Options.MaxRows = cmp.Or(in.Options.MaxRows, maxRows)
-	if in.people, err = in.Store.Everyone(ctx, company); err != nil {
+	if in.people, err = in.Roster.Store.Everyone(ctx, company); err != nil {
 		return err
 	}
-	in.Options.Remembered, err = in.Store.ImportAnswers(ctx, company)
+	in.Options.Remembered, err = in.Roster.Store.ImportAnswers(ctx, company)
 	return err
 }
 
@@ -225,7 +220,7 @@ func saveAll[T any](ctx context.Context, loop *tally.Loop[*T], all []T, line fun
 }
 
 func (in *Import) apply(ctx context.Context, c change.Change) (*change.Plan, error) {
-	plan, err := in.Store.Apply(ctx, &change.Request{Change: in.Roster.Change, By: in.By}, c)
+	plan, err := in.Roster.Apply(ctx, in.Roster.Change, c)
 	if err != nil {
 		return nil, fmt.Errorf("only a part of the file may be imported; import it again: %w", err)
 	}

@@ -50,7 +50,7 @@ func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan
 // understood returns what a dry run plans, refuses and warns of, or its error. An option is a date or an answer.
 func understood(ctx context.Context, read Method, file, options string) string {
 	today, _ := attendance.ParseDate("2026-12-31")
-	in := &Import{Store: cafe{}, Roster: rosterfile.Import{Store: cafe{}, Change: roster.Change{DryRun: true, Today: today}}}
+	in := &Import{Store: cafe{}, Roster: rosterfile.Import{Store: cafe{}, Request: new(change.Request), Change: roster.Change{DryRun: true, Today: today}}}
 	for option := range strings.FieldsSeq(options) {
 		if date, err := attendance.ParseDate(option); err == nil {
 			in.Date = date

@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/zone"
@@ -48,14 +49,12 @@ func (in Import) employee(r row) (e roster.Employee, err error) {
 	if e.ActiveTo.Value, err = instant("active_to", r.Field("active_to"), 1, loc); err != nil {
 		return e, err
 	}
-	// Another program's Store may rely on getting a name, so only a store that knows people's names gets an entry without.
-	needsName := hasName(r.Has) || names.StoreOf(in.Store) == nil
-	return e, e.ValidateWith(needsName)
+	return e, e.ValidateWith(hasName(r.Has))
 }
 
 // saveEmployees replaces the PINs by their hashes and stores the employees. A PIN that has not changed keeps its stored
 // hash, because a new salt would make its line count as changed.
-func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
+func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]tally.Outcome, error) {
 	var ids []string
 	for i := range list {
 		if list[i].PINHash.Set {
@@ -63,7 +62,7 @@ func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []rost
 		}
 	}
 	if len(ids) == 0 {
-		return in.Store.SaveEmployees(ctx, c, list)
+		return saverOf[change.Employees](in)(ctx, c, list)
 	}
 	have, err := in.Store.PINHashes(ctx, c.Company, ids)
 	if err != nil {
@@ -90,7 +89,7 @@ func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []rost
 		}
 		e.PINHash.Value = hash
 	}
-	return in.Store.SaveEmployees(ctx, c, list)
+	return saverOf[change.Employees](in)(ctx, c, list)
 }
 
 // employees returns a parser for the lines of employees. It accepts an id a second time only if the line has the same

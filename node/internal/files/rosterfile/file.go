@@ -68,10 +68,8 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 			return in.iCalendar(ctx, file)
 		}
 	}
-	if store := in.sortingStore(); store != nil {
-		if opts.Remembered, err = store.ImportAnswers(ctx, in.Change.Company); err != nil {
-			return Result{}, err
-		}
+	if opts.Remembered, err = in.Store.ImportAnswers(ctx, in.Change.Company); err != nil {
+		return Result{}, err
 	}
 	return in.table(ctx, kind, file, schema, &opts)
 }

@@ -11,7 +11,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
+	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -21,8 +23,8 @@ const maxListedHolidays = 400
 
 func (in Import) importHolidays(ctx context.Context, from source) (Result, error) {
 	var listed []attendance.Holiday
-	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
-		outcomes, err := in.Store.SaveHolidays(ctx, c, list)
+	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]tally.Outcome, error) {
+		outcomes, err := saverOf[change.Holidays](in)(ctx, c, list)
 		for i, outcome := range outcomes {
 			if c.DryRun && outcome.Err == nil && !list[i].Remove && len(listed) < maxListedHolidays {
 				listed = append(listed, list[i].Holiday)
@@ -31,7 +33,7 @@ func (in Import) importHolidays(ctx context.Context, from source) (Result, error
 		return outcomes, err
 	}
 	key := func(h *roster.Holiday) []string { return []string{holidayKey(h)} }
-	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, tallied(save))
+	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, save)
 	slices.SortStableFunc(listed, func(a, b attendance.Holiday) int { return cmp.Compare(a.Date, b.Date) })
 	result.Holidays = listed
 	return result, err

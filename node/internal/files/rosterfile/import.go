@@ -17,6 +17,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -40,6 +41,8 @@ var Columns = map[roster.Kind]spreadsheet.Columns{
 type Import struct {
 	Store  Store
 	Change roster.Change
+	// Request says who imports, and under which condition. Each batch is sent with a copy of it.
+	Request *change.Request
 	// Zone is the company's time zone. It applies to the dates of employees who have no zone of their own.
 	Zone *time.Location
 	// Progress is called with the number of bytes of a table that have been read. It may be nil.
@@ -54,7 +57,8 @@ type Import struct {
 }
 
 // Begin prepares an import. It reads the company's time zone, and sets Change.Today to the date of now in that zone.
-func Begin(ctx context.Context, store Store, c roster.Change, now time.Time) (Import, error) {
+func Begin(ctx context.Context, store Store, r change.Request, now time.Time) (Import, error) {
+	c := r.Change
 	list, err := store.Settings(ctx, c.Company)
 	if err != nil {
 		return Import{}, err
@@ -70,7 +74,7 @@ func Begin(ctx context.Context, store Store, c roster.Change, now time.Time) (Im
 		return Import{}, err
 	}
 	c.Today = attendance.DateOf(now.In(loc))
-	return Import{Store: store, Change: c, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
+	return Import{Store: store, Change: c, Request: &r, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
 }
 
 // Refusal is an entry that was not imported, with the reason.
@@ -252,17 +256,16 @@ func (in Import) rowsOfKind(ctx context.Context, kind roster.Kind, from source) 
 		return Result{}, err
 	}
 	join := func(key ...string) []string { return []string{strings.Join(key, " ")} }
-	s := in.Store
 	switch kind {
 	case roster.Employees:
-		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*roster.Employee) []string { return nil }, tallied(in.saveEmployees))
+		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*roster.Employee) []string { return nil }, in.saveEmployees)
 	case roster.Badges:
 		// A badge without a start date also stands for its employee in all past punches.
 		key := func(b *roster.Badge) []string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
-		return importRows(ctx, in, from, one(in.badge), key, tallied(s.SaveBadges))
+		return importRows(ctx, in, from, one(in.badge), key, saverOf[change.Badges](in))
 	case roster.Assignments:
 		key := func(a *roster.Assignment) []string { return join(a.Employee, a.From.String(), a.Roster) }
-		return importRows(ctx, in, from, one(in.assignment), key, tallied(s.SaveAssignments))
+		return importRows(ctx, in, from, one(in.assignment), key, saverOf[change.Assignments](in))
 	case roster.Holidays:
 		return in.importHolidays(ctx, from)
 	case roster.Absences:
@@ -271,10 +274,10 @@ func (in Import) rowsOfKind(ctx context.Context, kind roster.Kind, from source) 
 	case roster.Schedules:
 		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
 		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
-		return importRows(ctx, in, from, one(parse), key, tallied(s.SaveSchedules))
+		return importRows(ctx, in, from, one(parse), key, saverOf[change.Schedules](in))
 	case roster.Settings:
 		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
-		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, tallied(s.SaveSettings))
+		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, saverOf[change.Settings](in))
 	default:
 		return Result{}, punch.Errorf(punch.NotFound, "there are no roster records of the kind %s", kind)
 	}

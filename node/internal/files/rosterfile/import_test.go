@@ -4,12 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -25,51 +31,47 @@ type memory struct {
 	fail        error
 }
 
-func created[T any](m *memory, list []T) ([]roster.Outcome, error) {
+func (m *memory) Apply(_ context.Context, _ *change.Request, c change.Change) (*change.Plan, error) {
+	switch list := c.(type) {
+	case change.ImportAnswers:
+		return new(change.Plan), nil
+	case change.Employees:
+		for _, e := range list {
+			m.employees[e.ID] = e
+		}
+	case change.Badges:
+		m.badges = append(m.badges, list...)
+	case change.Assignments:
+		m.assignments = append(m.assignments, list...)
+	case change.Holidays:
+		m.holidays = append(m.holidays, list...)
+	case change.Absences:
+		m.absences = append(m.absences, list...)
+	}
 	m.calls++
 	if m.fail != nil {
 		return nil, m.fail
 	}
-	outcomes := make([]roster.Outcome, len(list))
-	for i := range outcomes {
-		outcomes[i].State = roster.Created
-	}
-	return outcomes, nil
+	return &change.Plan{Outcomes: slices.Repeat([]roster.Outcome{{State: roster.Created}}, reflect.ValueOf(c).Len())}, nil
 }
 
-func (m *memory) SaveEmployees(_ context.Context, _ roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
-	for _, e := range list {
-		m.employees[e.ID] = e
-	}
-	return created(m, list)
+// RosterNames knows every name, so that no entry gets a warning.
+func (*memory) RosterNames(_ context.Context, _ string, _ roster.Kind, among ...string) ([]string, error) {
+	return slices.Clone(among), nil
 }
 
-func (m *memory) SaveBadges(_ context.Context, _ roster.Change, list []roster.Badge) ([]roster.Outcome, error) {
-	m.badges = append(m.badges, list...)
-	return created(m, list)
-}
+func (*memory) Everyone(context.Context, string) (*names.Index, error) { return new(names.Index), nil }
 
-func (m *memory) SaveAssignments(_ context.Context, _ roster.Change, list []roster.Assignment) ([]roster.Outcome, error) {
-	m.assignments = append(m.assignments, list...)
-	return created(m, list)
-}
+func (*memory) LeaveKinds(context.Context, string) ([]string, error) { return nil, nil }
 
-func (m *memory) SaveHolidays(_ context.Context, _ roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
-	m.holidays = append(m.holidays, list...)
-	return created(m, list)
-}
+func (*memory) UsedKinds(context.Context, string) ([]string, error) { return nil, nil }
 
-func (m *memory) SaveAbsences(_ context.Context, _ roster.Change, list []roster.Absence) ([]roster.Outcome, error) {
-	m.absences = append(m.absences, list...)
-	return created(m, list)
-}
+func (*memory) ImportAnswers(context.Context, string) ([]table.Answer, error) { return nil, nil }
 
-func (m *memory) SaveSchedules(_ context.Context, _ roster.Change, list []attendance.Schedule) ([]roster.Outcome, error) {
-	return created(m, list)
-}
+func (*memory) WithLastDay(context.Context, string) ([]string, error) { return nil, nil }
 
-func (m *memory) SaveSettings(_ context.Context, _ roster.Change, list []attendance.Settings) ([]roster.Outcome, error) {
-	return created(m, list)
+func (*memory) LeaveDays(context.Context, string, []ledger.Stretch) ([]float64, error) {
+	return nil, nil
 }
 
 func (m *memory) Settings(context.Context, string) ([]attendance.Settings, error) {
@@ -91,7 +93,7 @@ func (m *memory) PINHashes(_ context.Context, _ string, ids []string) (map[strin
 func mustImport(t *testing.T) (*memory, rosterfile.Import) {
 	t.Helper()
 	m := &memory{employees: make(map[string]roster.Employee)}
-	in, err := rosterfile.Begin(t.Context(), m, roster.Change{Company: "acme"}, time.Date(2026, 6, 15, 23, 0, 0, 0, time.UTC))
+	in, err := rosterfile.Begin(t.Context(), m, change.Request{Change: roster.Change{Company: "acme"}}, time.Date(2026, 6, 15, 23, 0, 0, 0, time.UTC))
 	if err != nil || in.Zone.String() != "Europe/Berlin" || in.Change.Today.String() != "2026-06-16" {
 		t.Fatalf("%+v, %v: it is the next day in Berlin", in, err)
 	}

@@ -53,18 +53,6 @@ func one[T any](parse func(row) (T, error)) func(row) ([]T, error) {
 // saver stores a batch of entries.
 type saver[T any] func(context.Context, roster.Change, []T) ([]tally.Outcome, error)
 
-// tallied adapts a method of Store.
-func tallied[T any](save func(context.Context, roster.Change, []T) ([]roster.Outcome, error)) saver[T] {
-	return func(ctx context.Context, c roster.Change, entries []T) ([]tally.Outcome, error) {
-		outcomes, err := save(ctx, c, entries)
-		list := make([]tally.Outcome, len(outcomes))
-		for i, o := range outcomes {
-			list[i] = tally.Outcome{State: tally.State(o.State), Err: o.Err, Warning: o.Warning, Field: o.WarningField}
-		}
-		return list, err
-	}
-}
-
 func importRows[T any](ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string, save saver[T]) (Result, error) {
 	i := &importer[T]{Import: in, from: from, parse: parse, key: key, seen: make(map[digest]int32)}
 	i.names = make(map[roster.Kind][]string)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/roster"
@@ -65,14 +66,14 @@ func (c *lengthCheck) save(ctx context.Context, how roster.Change, list []roster
 		stretches = append(stretches, stretch)
 	}
 	var counted []float64
-	if store := c.in.sortingStore(); store != nil && len(stretches) > 0 {
+	if len(stretches) > 0 {
 		var err error
-		if counted, err = store.LeaveDays(ctx, how.Company, stretches); err != nil {
+		if counted, err = c.in.Store.LeaveDays(ctx, how.Company, stretches); err != nil {
 			return nil, err
 		}
 	}
 
-	outcomes, err := tallied(c.in.Store.SaveAbsences)(ctx, how, list)
+	outcomes, err := saverOf[change.Absences](c.in)(ctx, how, list)
 	for n := 0; err == nil && n < len(counted); n++ {
 		stated := c.stated[list[firsts[n]]]
 		if gap := math.Abs(counted[n] - stated.days); gap >= leastDays {

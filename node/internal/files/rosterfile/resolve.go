@@ -25,16 +25,15 @@ type resolver struct {
 	err         error           // the first error of a read, which ends the import
 }
 
-// newResolver returns nil if entries of this kind name no employee, or if the store cannot look up names.
+// newResolver returns nil if entries of this kind name no employee.
 func (in Import) newResolver(ctx context.Context, kind roster.Kind) *resolver {
-	store := names.StoreOf(in.Store)
-	if store == nil || !Columns[kind].Has("employee") {
+	if !Columns[kind].Has("employee") {
 		return nil
 	}
 	v := &resolver{kind: kind}
-	v.people = readOnce(ctx, in.Change.Company, store.Everyone, &v.err)
-	v.setUp = readOnce(ctx, in.Change.Company, store.LeaveKinds, &v.err)
-	v.used = readOnce(ctx, in.Change.Company, store.UsedKinds, &v.err)
+	v.people = readOnce(ctx, in.Change.Company, in.Store.Everyone, &v.err)
+	v.setUp = readOnce(ctx, in.Change.Company, in.Store.LeaveKinds, &v.err)
+	v.used = readOnce(ctx, in.Change.Company, in.Store.UsedKinds, &v.err)
 	return v
 }
 

@@ -6,26 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
-
-// sortingStore is what node/crdb offers for files that sort their rows into kinds. With another program's Store, an
-// import asks the same questions but remembers no answers.
-type sortingStore interface {
-	names.Store
-	table.Memory
-	WithLastDay(ctx context.Context, company string) ([]string, error)
-	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
-}
-
-func (in Import) sortingStore() sortingStore {
-	store, _ := names.StoreOf(in.Store).(sortingStore)
-	return store
-}
 
 // sortedRows applies what the sorting columns of a file say to its rows.
 type sortedRows struct {
@@ -52,8 +38,8 @@ func (in Import) sort(ctx context.Context, kind roster.Kind, r *table.Reader) (*
 	hasLeavers := slices.ContainsFunc(r.Report().Questions, func(q table.Question) bool {
 		return slices.ContainsFunc(q.Values, func(v table.Value) bool { return v.Meaning == meansLeft })
 	})
-	if store := in.sortingStore(); store != nil && hasLeavers {
-		rows.ended, err = store.WithLastDay(ctx, in.Change.Company)
+	if hasLeavers {
+		rows.ended, err = in.Store.WithLastDay(ctx, in.Change.Company)
 		slices.Sort(rows.ended)
 	}
 	return rows, err
@@ -71,20 +57,17 @@ func (in Import) sorters(ctx context.Context, kind roster.Kind, r *table.Reader)
 		return in.holidaySorters(r), nil
 	default:
 		v := in.newResolver(ctx, kind)
-		if v == nil {
-			return absenceSorters(r, nil), nil
-		}
 		return append(absenceSorters(r, v.setUp()), kindSorter(r, v)), v.err
 	}
 }
 
 // remember stores the new answers of an import that was no dry run.
 func (in Import) remember(ctx context.Context, learned []table.Answer) error {
-	store := in.sortingStore()
-	if store == nil || in.Change.DryRun || len(learned) == 0 {
+	if in.Change.DryRun || len(learned) == 0 {
 		return nil
 	}
-	if err := store.RememberAnswers(ctx, in.Change.Company, learned); err != nil {
+	request := &change.Request{Change: roster.Change{Company: in.Change.Company}, By: in.Request.By}
+	if _, err := in.Store.Apply(ctx, request, change.ImportAnswers{Answers: learned}); err != nil {
 		return fmt.Errorf("the rows are imported, but the answers are not remembered; import the file again: %w", err)
 	}
 	return nil

@@ -20,14 +20,6 @@ const MaxWarnings = tally.MaxWarnings
 // maxSuggestions bounds the unknown names of an import that get a suggestion, since each is compared with all known ones.
 const maxSuggestions = 100
 
-// NameStore is an optional addition to Store. With it, an import warns of entries that refer to an unknown employee,
-// schedule or calendar.
-type NameStore interface {
-	// RosterNames returns the ids of Employees, the names of Schedules, the calendars that have Holidays, or, for
-	// Settings, the calendars that settings, sites and schedules use. If among is not empty, only those names are looked for.
-	RosterNames(ctx context.Context, company string, kind roster.Kind, among ...string) ([]string, error)
-}
-
 // Warning is an entry that was imported and that a person should look at. An unknown name is no reason to refuse an
 // entry, because files come in any order.
 type Warning struct {
@@ -83,10 +75,6 @@ func referencesOf(entry any) (list []reference) {
 // findUnknown notes the names in the batch that the roster lacks. It reads all names of a kind only when it needs a
 // suggestion, so a correct request stays cheap in a large company.
 func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
-	store, ok := i.Store.(NameStore)
-	if !ok {
-		return nil
-	}
 	// The cache of unknown names is trimmed, because every line of a large file may have a different one. A name that is
 	// dropped is looked up again when it recurs.
 	maps.DeleteFunc(i.unknown, func(_ reference, suggestion string) bool { return suggestion == "" && len(i.unknown) > MaxWarnings })
@@ -104,13 +92,13 @@ func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
 		if len(wanted[kind]) == 0 {
 			continue
 		}
-		found, err := store.RosterNames(ctx, i.Change.Company, kind, wanted[kind]...)
+		found, err := i.Store.RosterNames(ctx, i.Change.Company, kind, wanted[kind]...)
 		if err != nil {
 			return err
 		}
 		missing := slices.DeleteFunc(wanted[kind], func(name string) bool { return slices.Contains(found, name) })
 		if _, read := i.names[kind]; !read && len(missing) > 0 {
-			if i.names[kind], err = store.RosterNames(ctx, i.Change.Company, kind); err != nil {
+			if i.names[kind], err = i.Store.RosterNames(ctx, i.Change.Company, kind); err != nil {
 				return err
 			}
 		}

@@ -2,7 +2,6 @@ package table
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -60,12 +59,6 @@ type Answer struct {
 	Header  string `json:"header"`
 	Value   string `json:"value"`
 	Meaning string `json:"meaning"`
-}
-
-// Memory keeps a company's answers. node/crdb implements it.
-type Memory interface {
-	ImportAnswers(ctx context.Context, company string) ([]Answer, error)
-	RememberAnswers(ctx context.Context, company string, learned []Answer) error
 }
 
 // MaxAnswers bounds the answers of one import, and those that a company remembers, which are read for each import.

@@ -13,6 +13,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -48,7 +49,8 @@ func (c Config) Validate() error {
 
 // Deps is what the API calls.
 type Deps struct {
-	DB    *crdb.DB // opened with the operator's role
+	DB    *crdb.DB     // opened with the operator's role
+	By    access.Actor // whom the audit log names
 	Log   *slog.Logger
 	Clock func() time.Time
 }
@@ -59,7 +61,7 @@ type service struct {
 	running chan struct{} // has one element for each sign-up in progress
 }
 
-// New returns the handler of POST /companies. The audit log names the actor of the request's context.
+// New returns the handler of POST /companies.
 func New(cfg Config, deps Deps) (http.Handler, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err

@@ -62,7 +62,7 @@ func (s *service) signUp(ctx context.Context, key string, req request) (response
 		return response{}, punch.InvalidField("owner_name", "is refused: %s", punch.AsError(err).Message)
 	}
 	wanted := crdb.Company{ID: companyID(key), Name: req.Name, HomeRegion: req.HomeRegion, TimeZone: req.TimeZone}
-	err := firstrun.CreateCompany(ctx, s.DB, wanted)
+	err := firstrun.CreateCompany(ctx, s.DB, s.By, wanted)
 	if punch.CodeOf(err) == punch.Conflict {
 		// The store's error is replaced, because the page may show it to someone who should not see the other values.
 		return response{}, punch.Errorf(punch.Conflict, "this Idempotency-Key was used with other values; make a new key for each sign-up")
@@ -78,12 +78,12 @@ func (s *service) signUp(ctx context.Context, key string, req request) (response
 		return response{}, err
 	}
 
-	owner, err := firstrun.MakeOwner(ctx, s.DB, &company, firstrun.Owner{Name: req.OwnerName})
+	owner, err := firstrun.MakeOwner(ctx, s.DB, s.By, &company, firstrun.Owner{Name: req.OwnerName})
 	if err != nil {
 		return response{}, err
 	}
 	expires := s.Clock().Add(linkLifetime).UTC().Truncate(time.Second)
-	code, err := firstrun.Invite(ctx, s.DB, company.ID, owner, linkLifetime)
+	code, err := firstrun.Invite(ctx, s.DB, s.By, company.ID, owner, linkLifetime)
 	if err != nil {
 		return response{}, err
 	}

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -33,8 +33,7 @@ type caller struct {
 
 func (c *caller) send(body io.Reader, status int, text string) {
 	c.Helper()
-	ctx := board.WithActor(c.Context(), board.Actor{Name: "test", Role: "operator"})
-	req := httptest.NewRequestWithContext(ctx, http.MethodPost, "/companies", body)
+	req := httptest.NewRequestWithContext(c.Context(), http.MethodPost, "/companies", body)
 	req.Header.Set("Authorization", "Bearer "+c.secret)
 	req.Header.Set("Idempotency-Key", c.key)
 	got := httptest.NewRecorder()
@@ -68,7 +67,7 @@ func TestSignUp(t *testing.T) {
 			c := &caller{T: t, db: env.Store, secret: secret, key: rand.Text() + rand.Text()}
 			clock := func() time.Time { return time.Now().Add(c.ahead) }
 			log := slog.New(slog.NewTextHandler(t.Output(), nil))
-			api, err := New(Config{Secret: secret, Origin: "https://clock.example"}, Deps{DB: env.Store, Log: log, Clock: clock})
+			api, err := New(Config{Secret: secret, Origin: "https://clock.example"}, Deps{By: access.Operator("test"), DB: env.Store, Log: log, Clock: clock})
 			must(t, err)
 			c.api = api
 			run(c)
@@ -98,7 +97,7 @@ func refusals(c *caller) {
 
 func interrupted(c *caller) {
 	company := crdb.Company{ID: companyID(c.key), Name: "Cafe", HomeRegion: "eu-west", TimeZone: "Europe/Berlin"}
-	_, err := c.db.CreateCompanies(c.Context(), []crdb.Company{company})
+	_, err := c.db.CreateCompanies(c.Context(), access.Operator("test"), []crdb.Company{company})
 	must(c.T, err)
 	c.post(cafe, 201, company.ID)
 }

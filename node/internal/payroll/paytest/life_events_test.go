@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/rehome"
@@ -230,7 +231,7 @@ func (l *life) erase() {
 	p := l.people[i]
 	l.dismiss(p)
 	l.tell("%s is erased", p.id)
-	_, err := l.asSuperuser.EraseEmployee(l.operator(), l.shop.Company, p.id, "on request")
+	_, err := l.asSuperuser.EraseEmployee(l.t.Context(), access.Operator("test"), l.shop.Company, p.id, "on request")
 	must(l.t, err)
 	l.removed = true
 	l.people = slices.Delete(l.people, i, i+1)
@@ -245,8 +246,8 @@ func (l *life) expire() {
 	l.setPeriod("second", true)
 	l.expectCalmPhones()
 	on := pick(l.run, l.closed+5, l.closed+5, l.last+5).time().AddDate(0, crdb.MinRetention, 0)
-	must(l.t, l.asSuperuser.SetRetention(l.operator(), l.shop.Company, crdb.MinRetention))
-	done, err := l.asSuperuser.ApplyRetention(l.operator(), l.shop.Company, attendance.DateOf(on), false)
+	must(l.t, l.asSuperuser.SetRetention(l.t.Context(), access.Operator("test"), l.shop.Company, crdb.MinRetention))
+	done, err := l.asSuperuser.ApplyRetention(l.t.Context(), access.Operator("test"), l.shop.Company, attendance.DateOf(on), false)
 	must(l.t, err)
 	l.tell("retention keeps %s", done.KeptFrom)
 	l.removed = true
@@ -288,6 +289,6 @@ func (l *life) move() {
 	l.tell("move to %s", l.home)
 	mover, err := rehome.New(rehome.DefaultConfig(), rehome.Deps{Store: l.asSuperuser, Log: noLog, Meter: noMeter})
 	must(l.t, err)
-	_, err = mover.Company(l.operator(), l.shop.Company, l.home)
+	_, err = mover.Company(l.t.Context(), l.shop.Company, l.home)
 	must(l.t, err)
 }

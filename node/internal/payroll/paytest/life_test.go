@@ -2,7 +2,6 @@ package paytest
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/report"
@@ -81,10 +79,6 @@ func (l *life) live() {
 
 func (l *life) tell(format string, args ...any) {
 	l.story = append(l.story, fmt.Sprintf(format, args...))
-}
-
-func (l *life) operator() context.Context {
-	return board.WithActor(l.t.Context(), board.Actor{Name: "olga", Role: "operator"})
 }
 
 // exec runs SQL in which $1 is the company, and reports whether it has found a row.

@@ -1,4 +1,4 @@
-package terraform_test
+package rehome_test
 
 import (
 	"context"
@@ -16,6 +16,7 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -57,7 +58,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 	t.Cleanup(db.Close)
 	create := func(company, home string) {
 		t.Helper()
-		outcomes, err := db.CreateCompanies(ctx, []crdb.Company{{ID: company, Name: company, HomeRegion: home, TimeZone: "UTC"}})
+		outcomes, err := db.CreateCompanies(ctx, access.Operator("test"), []crdb.Company{{ID: company, Name: company, HomeRegion: home, TimeZone: "UTC"}})
 		if err != nil || outcomes[0] != nil {
 			t.Fatalf("create %s: %v, %v", company, err, outcomes)
 		}
@@ -68,7 +69,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 		punches[i] = punch.Stamped(punch.Request{Company: "acme", Employee: fmt.Sprintf("e%d", i), ID: punch.NewID(), Kind: punch.In},
 			time.Now(), next, fmt.Sprintf("%032x", i+1))
 	}
-	before := send(ctx, t, db, punches)
+	before := sendPunches(ctx, t, db, punches)
 
 	if err := server.Kill(lost); err != nil {
 		t.Fatal(err)
@@ -95,7 +96,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 	if sum, err := mover.Region(ctx, lost, next); err != nil || sum.Failed != 0 || sum.Rows < len(punches) {
 		t.Fatalf("move the homes of the lost region: %+v, %v", sum, err)
 	}
-	for i, r := range send(ctx, t, db, punches) {
+	for i, r := range sendPunches(ctx, t, db, punches) {
 		if want := before[i]; r.ID != want.ID || !r.RecordedAt.Equal(want.RecordedAt) {
 			t.Fatalf("punch %d was acknowledged with %+v, and now the answer is %+v", i, want, r)
 		}
@@ -113,7 +114,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 }
 
 // send records the punches of one company where its home is.
-func send(ctx context.Context, t *testing.T, db *crdb.DB, punches []punch.Punch) (receipts []punch.Receipt) {
+func sendPunches(ctx context.Context, t *testing.T, db *crdb.DB, punches []punch.Punch) (receipts []punch.Receipt) {
 	t.Helper()
 	home, err := db.Where(ctx, punches[0].Company)
 	if err != nil {
