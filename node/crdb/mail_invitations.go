@@ -169,14 +169,3 @@ func (db *DB) RenewInvitations(ctx context.Context, company string, list []*noti
 	}
 	return codes, nil
 }
-
-// RenewInvitation gives one invitation a new code. It returns "" if the invitation was used or revoked.
-//
-// Deprecated: Nodes renew invitations themselves, in batches.
-func (db *DB) RenewInvitation(ctx context.Context, company string, n *notify.Notice) (code string, ends time.Time, err error) {
-	codes, err := db.RenewInvitations(ctx, company, []*notify.Notice{n})
-	if err != nil {
-		return "", ends, err
-	}
-	return codes[0].Text, codes[0].Ends, nil
-}
