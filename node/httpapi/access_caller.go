@@ -35,10 +35,12 @@ func (a *API) checkEmployed(c *call) error {
 	if rights.Table[string(c.action)].AfterLeaving {
 		return nil
 	}
-	_, err := inRoom(a.reading, func(c *call) (reply, error) {
-		return reply{}, a.applyRoster(c)
-	})(c)
+	held, err := c.take(readQuota)
 	if err != nil {
+		return err
+	}
+	defer held.release()
+	if err := a.applyRoster(c); err != nil {
 		return readError(err)
 	}
 	return nil

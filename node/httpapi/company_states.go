@@ -79,11 +79,11 @@ func (a *API) exportCompany(c *call) (reply, error) {
 	if p := c.parameters(); p.err != nil {
 		return reply{}, p.err
 	}
-	release, err := a.takeExportSlot(c)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	var export *takeout.Export
 	if c.r.Method != http.MethodHead {
 		export, err = takeout.Begin(c.ctx, a.store, c.by(), c.caller.Company, a.deps.Sealer.Keys(), a.deps.ResendSince())

@@ -16,13 +16,13 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// counter counts the aggregates of boards, and says that they come from a follower unless they are fresh.
-type counter struct {
+// followerCounts counts the aggregates of boards, and says that they come from a follower unless they are fresh.
+type followerCounts struct {
 	days.Counter
 	looks []board.Look
 }
 
-func (c *counter) Counts(ctx context.Context, home string, q board.Query, look board.Look) (board.Counts, time.Duration, error) {
+func (c *followerCounts) Counts(ctx context.Context, home string, q board.Query, look board.Look) (board.Counts, time.Duration, error) {
 	c.looks = append(c.looks, look)
 	counts, age, err := c.Counter.Counts(ctx, home, q, look)
 	if !look.Fresh {
@@ -35,7 +35,7 @@ func TestBoard(t *testing.T) {
 	longtest.Keep(t, "it is the main path of the board")
 	s := newStaffedShop(t)
 	h := s.serve(t)
-	h.cacheCounts(days.DefaultCountCacheConfig(), &counter{Counter: s.store})
+	h.cacheCounts(days.DefaultCountCacheConfig(), &followerCounts{Counter: s.store})
 	got := h.get(t, "/v1/days", auth.Manager, "boss")
 	if got.status != 200 {
 		t.Fatalf("answered %d %s", got.status, got.body)
@@ -215,7 +215,7 @@ func TestBoardsShareTheirCounts(t *testing.T) {
 	s.fold(attendance.DateOf(now), attendance.DateOf(now)) // a board with a missing day would fold it and count again
 	degraded := level{}
 	h := s.serve(t, func(_ *Config, d *Deps) { d.Levels = &degraded })
-	counted := &counter{Counter: s.store}
+	counted := &followerCounts{Counter: s.store}
 	h.cacheCounts(days.CountCacheConfig{Keep: time.Hour}, counted) // a machine under load takes longer than the default
 	for range 3 {
 		h.get(t, "/v1/days?limit=1", auth.Manager, "boss")

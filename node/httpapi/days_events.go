@@ -36,11 +36,11 @@ func (a *API) dayEvents(c *call) (reply, error) {
 	if p := c.parameters(); p.err != nil {
 		return reply{}, p.err
 	}
-	release, err := a.shares.take(streamQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 
 	var told time.Time // time of the last write; zero until the headers are sent
 	end := time.Now().Add(time.Duration(float64(a.eventsFor) * (0.8 + 0.2*rand.Float64())))

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -16,19 +15,6 @@ import (
 // maxHave is the length limit of the parameter have, in bytes. It is several times what the versions of one response
 // need.
 const maxHave = 1000
-
-// visitsPerCompany is how many visits of one company may be under way. It is far more than for other reads, because a visit
-// mostly waits for its batch. It allows a company about 1,500 visits a second at one node.
-const visitsPerCompany = 192
-
-// maxVisits is how many visits may be under way at one node. They do not count towards maxReads, which a rush would fill
-// during any short pause of the database. This many arrive on a busy core in the two to three seconds that callers wait.
-const maxVisits = 4096
-
-// visiting returns the handler of visits, which have limits of their own.
-func (a *API) visiting() handler {
-	return a.limitReadsTo(fairshare.NewRoom(maxVisits), visitsPerCompany, a.prepared(a.visit))
-}
 
 type wireVisit struct {
 	Name    string           `json:"name,omitempty"`

@@ -16,8 +16,6 @@ import (
 // impactPatience is how long a preview may compare days. The dry run before it must fit into rosterDeadline too.
 const impactPatience = 10 * time.Second
 
-var impactQuota = quota{what: "count of changed days", perCompany: 1, perCaller: 1}
-
 // draftFor returns a draft that collects the dry runs of a request, or nil if the request does not ask for their impact. A
 // preview shows people's hours, which a key that may only import must not see.
 func (a *API) draftFor(c *call, wanted bool) (*effect.Draft, error) {
@@ -34,11 +32,11 @@ func (a *API) impact(c *call, draft *effect.Draft) (impact *effect.Impact, err e
 	if draft == nil {
 		return nil, nil
 	}
-	release, err := a.shares.take(impactQuota, c.caller)
+	held, err := c.take(impactQuota)
 	if err != nil {
 		return nil, err
 	}
-	defer release()
+	defer held.release()
 	prices, err := a.pricesOfPreview(c)
 	if err != nil {
 		return nil, err

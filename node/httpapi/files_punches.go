@@ -108,19 +108,19 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	release, err := a.shares.take(importQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	if err := c.readBody(fileMedia...); err != nil {
 		return reply{}, err
 	}
-	done, err := a.rosterTurn(c, true)
+	turn, err := c.take(largeChangeQuota)
 	if err != nil {
 		return reply{}, err
 	}
-	defer done()
+	defer turn.release()
 
 	var refused []rosterfile.Refusal
 	q.Refuse = func(line int, err error) { refused = append(refused, rosterfile.Refusal{Number: line, Err: err}) }

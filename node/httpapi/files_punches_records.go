@@ -17,9 +17,6 @@ const (
 	recordsPageIDs = 100_000
 )
 
-// recordQuota is apart from importQuota, because a command that is refused here imports without its record.
-var recordQuota = quota{what: "record of an import", perCompany: 4, perCaller: 2}
-
 type wireImports struct {
 	Records []*undo.Record `json:"records"`
 	Next    string         `json:"next,omitempty"`
@@ -70,11 +67,11 @@ func (a *API) rememberImport(c *call) (reply, error) {
 	if err := decodeObject(c.buf.Bytes(), &body); err != nil {
 		return reply{}, err
 	}
-	release, err := a.shares.take(recordQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	if err := punchfile.Remember(c.ctx, storedFiles{a, c}, body.Records, c.at); err != nil {
 		return reply{}, changeError(err)
 	}

@@ -29,16 +29,11 @@ const (
 	// busy node.
 	maxRosterEntries = 10_000
 	maxRosterPINs    = table.RowsPerPart
-	// maxRosterChanges bounds the large requests that parse files and hash PINs at the same time.
-	maxRosterChanges = 2
 	// smallRosterBody is the size of the largest body that is exempt from importQuota. It holds a few entries, as a form
 	// sends them.
 	smallRosterBody = 1 << 10
 	rosterDeadline  = 30 * time.Second
 )
-
-// importQuota allows a company one large change at a time, so that it cannot take all of maxRosterChanges.
-var importQuota = quota{what: "large roster change", perCompany: 1, perCaller: 1}
 
 // fileMedia are the types that files may be sent as. The content decides how a file is read, because browsers take the
 // type from its name.
@@ -174,11 +169,11 @@ func (a *API) changeRoster(c *call) (reply, error) {
 func (a *API) withImportBody(c *call, answer func() (reply, error)) (reply, error) {
 	large := c.r.ContentLength < 0 || c.r.ContentLength > smallRosterBody
 	if large {
-		release, err := a.shares.take(importQuota, c.caller)
+		held, err := c.take(c.limits.costly)
 		if err != nil {
 			return reply{}, err
 		}
-		defer release()
+		defer held.release()
 	}
 	if err := c.readBody(fileMedia...); err != nil {
 		return reply{}, err
@@ -187,11 +182,15 @@ func (a *API) withImportBody(c *call, answer func() (reply, error)) (reply, erro
 	if err := a.checkClock(); err != nil {
 		return reply{}, err
 	}
-	release, err := a.rosterTurn(c, large)
+	changes := smallChangeQuota
+	if large {
+		changes = largeChangeQuota
+	}
+	turn, err := c.take(changes)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer turn.release()
 
 	return answer()
 }

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -25,7 +26,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -140,9 +140,6 @@ const (
 	readDeadline = 5 * time.Second
 	// closingDeadline bounds the closing of a period, which first folds its days. It is within the server's write timeout.
 	closingDeadline = 30 * time.Second
-	// maxReads limits the reads in progress, which share a few database connections. More than this could not be served
-	// within readDeadline.
-	maxReads = 256
 	// logInterval is the minimum time between two log lines about failed requests, because an outage fails thousands of
 	// requests per second for the same cause.
 	logInterval = time.Second
@@ -158,15 +155,9 @@ type API struct {
 	tracer  trace.Tracer
 	node    []string // the value of the header Punchclock-Node, allocated once
 
-	full      atDoor           // precomputed refusals for overload
-	degraded  atDoor           // precomputed refusals for classes that the degradation level excludes
-	reading   *fairshare.Room  // limits the reads in progress
-	linking   *fairshare.Room  // limits the requests of links without a token
-	exporting chan struct{}    // holds one value per export under way
-	importing chan struct{}    // holds one value per large change of a roster under way
-	rostering *fairshare.Slots // limits concurrent small changes of rosters
-	hashing   *fairshare.Slots // limits concurrent PIN checks
-	shares    shares           // enforces the quotas, such as those of exports and long polls
+	full      atDoor   // precomputed refusals for overload
+	degraded  atDoor   // precomputed refusals for classes that the degradation level excludes
+	counters  sync.Map // *quota to its *counter
 	wrongPINs guesses
 	endpoints atomic.Pointer[endpoints]
 	// inFlight counts the punches that are accepted and not yet answered.
@@ -191,12 +182,6 @@ func New(cfg Config, deps Deps) (*API, error) {
 		cfg: cfg, deps: deps, store: deps.Store, node: []string{cfg.Node}, tracer: deps.Tracer.Tracer("punchclock/httpapi"),
 		full:         newAtDoor(punch.Overloaded, "this node has more requests than it can answer; retry after the time in Retry-After"),
 		degraded:     newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
-		reading:      fairshare.NewRoom(maxReads),
-		linking:      fairshare.NewRoom(maxReads),
-		exporting:    make(chan struct{}, maxExports),
-		importing:    make(chan struct{}, maxRosterChanges),
-		rostering:    fairshare.NewSlots(maxSmallChanges, maxSmallChanges-1),
-		hashing:      fairshare.NewSlots(maxPINChecks, maxPINChecks-1),
 		logLimiter:   rate.Sometimes{Interval: logInterval},
 		panicLimiter: rate.Sometimes{Interval: logInterval},
 		counts:       newCountCache(days.DefaultCountCacheConfig(), deps.Store, &deps), codes: newCodeLimit(), eventsFor: eventsFor,

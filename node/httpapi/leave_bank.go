@@ -41,11 +41,11 @@ func (a *API) overtimeBank(c *call) (reply, error) {
 	if p.err != nil {
 		return reply{}, p.err
 	}
-	release, err := a.shares.take(flexitimeQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	var body wireBank
 	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true})

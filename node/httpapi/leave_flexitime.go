@@ -11,13 +11,11 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// A balance can span years, so it gets more time than other reads, and a quota.
+// A balance can span years, so it gets more time than other reads.
 const (
 	flexitimePatience = 10 * time.Second
 	flexitimeDeadline = 25 * time.Second
 )
-
-var flexitimeQuota = quota{what: "reads of flexitime", perCompany: 8, perCaller: 2}
 
 type wireFlexitime struct {
 	Date attendance.Date `json:"date"`
@@ -45,11 +43,11 @@ func (a *API) flexitime(c *call) (reply, error) {
 	if p.err != nil {
 		return reply{}, p.err
 	}
-	release, err := a.shares.take(flexitimeQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	var body wireFlexitime
 	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
 		co, err := a.company(c, home, board.Look{Fresh: true, Nearby: !q.Primary})

@@ -14,9 +14,17 @@ type limits struct {
 	// request is the largest body in bytes. Config.MaxBody lowers it.
 	request int64
 	// response is the largest body in bytes that the handler may leave in the call's buffer. A handler that streams its
-	// response holds one page at a time, and takes a slot of a quota instead.
+	// response holds one page at a time, and takes a place of a quota instead.
 	response int
 	share    sharer
+
+	// short is the quota that limitReads takes for the whole request.
+	short *quota
+	// running is how many reads of this route one company may run at once. If it is zero, readsPerProcessor decides.
+	running int
+	// costly is the quota of the route's long or expensive part, if it has one. The handler takes it once it has found the
+	// request valid. A step that several routes share, such as a preview, names its further quota itself.
+	costly *quota
 }
 
 // sharer says whose share of a busy node a request uses.
@@ -26,7 +34,7 @@ const (
 	// callersCompany is the company of the request's token.
 	callersCompany sharer = iota + 1
 	// linkedCompany is the company that a link without a token names in its parameter "company". Anybody can claim any
-	// name there, so links wait in a room of their own, and only a few at a time use that company's share of the database.
+	// name there, so links have a quota of their own, and only a few at a time use that company's share of the database.
 	linkedCompany
 	// strangers are all callers whose company is not known yet, who count as one company.
 	strangers
@@ -48,15 +56,24 @@ const (
 
 // The limits that routes choose from.
 var (
-	ofRecord   = limits{formBytes, recordBytes, callersCompany}
-	ofPage     = limits{formBytes, pageBytes, callersCompany}
-	ofDocument = limits{documentBytes, recordBytes, callersCompany}
-	ofFile     = limits{fileBytes, pageBytes, callersCompany}
-	ofPunches  = limits{math.MaxInt64, pageBytes, callersCompany}
-	ofPIN      = limits{1 << 10, recordBytes, callersCompany}
-	ofLink     = limits{formBytes, pageBytes, linkedCompany}
-	ofStranger = limits{formBytes, recordBytes, strangers}
+	ofRecord   = limits{request: formBytes, response: recordBytes, share: callersCompany, short: readQuota}
+	ofPage     = limits{request: formBytes, response: pageBytes, share: callersCompany, short: readQuota}
+	ofDocument = limits{request: documentBytes, response: recordBytes, share: callersCompany, short: readQuota}
+	ofFile     = limits{request: fileBytes, response: pageBytes, share: callersCompany, short: readQuota}
+	ofPunches  = limits{request: math.MaxInt64, response: pageBytes, share: callersCompany}
+	ofPIN      = limits{request: 1 << 10, response: recordBytes, share: callersCompany, short: readQuota, costly: pinQuota}
+	ofLink     = limits{request: formBytes, response: pageBytes, share: linkedCompany, short: linkQuota}
+	ofStranger = limits{request: formBytes, response: recordBytes, share: strangers, short: readQuota}
+	// ofVisit lets a company run far more visits than other reads, because a visit mostly waits for its batch. It allows a
+	// company about 1,500 visits a second at one node.
+	ofVisit = limits{request: formBytes, response: pageBytes, share: callersCompany, short: visitQuota, running: 192}
 )
+
+// with returns the limits of a route whose handler takes a quota.
+func (l limits) with(costly *quota) limits {
+	l.costly = costly
+	return l
+}
 
 // fit reports whether the limits are complete, and name a share that the callers of a route have.
 func (l limits) fit(anonymous bool) bool {

@@ -49,13 +49,18 @@ func TestAFloodedLinkUsesOnlyItsCompanysShare(t *testing.T) {
 	handlers := map[string]http.Handler{}
 	for _, rt := range h.routes() {
 		rt.gated = false
-		rt.answer = inRoom(h.reading, func(c *call) (reply, error) {
+		rt.answer = func(c *call) (reply, error) {
+			held, err := c.take(c.limits.short)
+			if err != nil {
+				return reply{}, err
+			}
+			defer held.release()
 			if companyOfLink(c.r) == "flooded" {
 				arrived <- 200
 				<-done
 			}
 			return reply{status: 200}, nil
-		})
+		}
 		handlers[rt.path] = h.serve(rt)
 	}
 

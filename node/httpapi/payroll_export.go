@@ -69,11 +69,11 @@ func (a *API) exportPayroll(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	release, err := a.takeExportSlot(c)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	c.ctx = store.WithMemo(c.ctx)
 	if err := a.sendPayroll(c, &q); err != nil {
 		return reply{}, readError(err)

@@ -75,12 +75,8 @@ func (a *API) changes(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	var list []feed.Change
-	read := inRoom(a.reading, func(c *call) (_ reply, err error) {
-		list, err = a.deps.Feed.Changes(c.ctx, c.caller.Company, q.after, q.limit)
-		return reply{}, err
-	})
-	if _, err := read(c); err != nil {
+	list, err := a.readChanges(c, q)
+	if err != nil {
 		return reply{}, feedError(err)
 	}
 	if len(list) == 0 && q.wait > 0 {
@@ -91,20 +87,29 @@ func (a *API) changes(c *call) (reply, error) {
 		if a.reauthorize(c) != nil {
 			return reply{status: http.StatusOK}, writeChanges(c, q.after, nil)
 		}
-		if _, err := read(c); err != nil {
+		if list, err = a.readChanges(c, q); err != nil {
 			return reply{}, feedError(err)
 		}
 	}
 	return reply{status: http.StatusOK}, writeChanges(c, q.after, list)
 }
 
+func (a *API) readChanges(c *call, q changesQuery) ([]feed.Change, error) {
+	held, err := c.take(c.limits.short)
+	if err != nil {
+		return nil, err
+	}
+	defer held.release()
+	return a.deps.Feed.Changes(c.ctx, c.caller.Company, q.after, q.limit)
+}
+
 // awaitChange waits until there is a change, the time is over, or the node drains.
 func (a *API) awaitChange(c *call, q changesQuery) error {
-	release, err := a.shares.take(pollQuota, c.caller)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return err
 	}
-	defer release()
+	defer held.release()
 	// The time since the request arrived is deducted, because it may already have waited at a peer that then failed.
 	end := time.Now().Add(q.wait - max(0, a.deps.Clock().Sub(c.at)))
 	for !a.deps.Draining() && c.ctx.Err() == nil && time.Now().Before(end) {

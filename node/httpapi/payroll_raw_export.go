@@ -23,8 +23,6 @@ const (
 	exportDeadline = 10 * time.Minute
 	// exportStall is the write timeout of one page of an export.
 	exportStall = 30 * time.Second
-	// maxExports limits the concurrent exports of a node, because each keeps a database connection busy.
-	maxExports = 4
 	// maxExportDates is a year and a day.
 	maxExportDates = 367
 )
@@ -41,11 +39,11 @@ func (a *API) export(c *call) (reply, error) {
 		return reply{}, err
 	}
 	q.Company = c.caller.Company
-	release, err := a.takeExportSlot(c)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	e, err := a.beginExport(c, q)
 	if err != nil {
 		return reply{}, readError(err)
@@ -82,24 +80,6 @@ func (a *API) export(c *call) (reply, error) {
 		a.stream(c, e)
 	}
 	return reply{status: http.StatusOK, streamed: true}, nil
-}
-
-// takeExportSlot enforces the limits on concurrent exports, per caller and per node.
-func (a *API) takeExportSlot(c *call) (func(), error) {
-	release, err := a.shares.take(exportQuota, c.caller)
-	if err != nil {
-		return nil, err
-	}
-	select {
-	case a.exporting <- struct{}{}:
-		return func() {
-			<-a.exporting
-			release()
-		}, nil
-	default:
-		release()
-		return nil, c.noSlot(punch.Overloaded, 10*time.Second, "too many exports at once")
-	}
 }
 
 // beginExport reads up to what time the company is complete, settles the days unless punches are exported, and then reads

@@ -183,11 +183,11 @@ func (a *API) editEmployee(c *call) (reply, error) {
 	}
 	if edit.PIN != nil {
 		// Hashing a PIN takes 19 MiB, so the number of concurrent changes is limited.
-		release, err := a.rosterTurn(c, false)
+		held, err := c.take(c.limits.costly)
 		if err != nil {
 			return reply{}, err
 		}
-		defer release()
+		defer held.release()
 	}
 	return a.answerApplied(c, roster.Change{Rebuild: rebuild}, change.Employee{ID: id, Edit: &edit, Create: create})
 }

@@ -207,12 +207,12 @@ func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
 	}
 	ctx, cancel := tempo.WithTimeout(c.ctx, pinPatience)
 	defer cancel()
-	release, err := a.hashing.Take(ctx)
+	held, err := a.counterOf(c.limits.costly).take(ctx, c)
 	if err != nil {
 		a.wrongPINs.refund(who, window)
-		return false, c.noSlot(punch.Overloaded, time.Second, "too many PINs at once")
+		return false, err
 	}
-	defer release()
+	defer held.release()
 	match := roster.CheckPIN(hash, pin)
 	if match {
 		a.wrongPINs.refund(who, window)

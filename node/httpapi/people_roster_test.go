@@ -63,8 +63,9 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 			t.Errorf("%s: answered %d %s, want %d; saved %+v", name, got.status, got.body, c.status, s.employees())
 		}
 	}
-	for range maxRosterChanges {
-		h.importing <- struct{}{}
+	for range largeChangeQuota.perNode {
+		_, err := (&call{api: h.API, limits: &ofFile}).take(largeChangeQuota)
+		s.must(err)
 	}
 	if got := h.send(t, post); got.status != http.StatusOK {
 		t.Errorf("a small change while others import: %d %s, want 200", got.status, got.body)

@@ -101,9 +101,9 @@ func (a *API) complete(rt *route) {
 	}
 	switch rt.steps {
 	case usualSteps:
-		rt.answer = a.limitReads(a.prepared(rt.answer))
+		rt.answer = limitReads(rt.limits, a.prepared(rt.answer))
 	case limitOnly:
-		rt.answer = a.limitReads(rt.answer)
+		rt.answer = limitReads(rt.limits, rt.answer)
 	case noSteps:
 	}
 }

@@ -29,7 +29,7 @@ func (a *API) routeTable() []route {
 		// Days and corrections.
 		{pattern: "GET /v1/days", answer: a.board, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
 		{
-			pattern: "GET /v1/days/events", answer: a.dayEvents, limits: ofPage,
+			pattern: "GET /v1/days/events", answer: a.dayEvents, limits: ofPage.with(streamQuota),
 			steps: noSteps, priority: asBoard, deadline: eventsFor + readDeadline, travel: waiting,
 		},
 		{pattern: "GET /v1/employees/{employee}/days", answer: a.days, limits: ofPage, deadline: readDeadline, travel: replica},
@@ -48,20 +48,23 @@ func (a *API) routeTable() []route {
 		{pattern: "POST /v1/waiting-time/decisions", answer: a.decideWaitingTime, limits: ofDocument, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/attendance-report", answer: a.attendanceReport, limits: ofPage},
 		{
-			pattern: "GET /v1/me/visit", answer: a.visiting(), limits: ofPage,
-			steps: noSteps, deadline: readDeadline, readsCaller: true, pagesVersion: []string{a.deps.Pages.Version()},
+			pattern: "GET /v1/me/visit", answer: a.visit, limits: ofVisit,
+			deadline: readDeadline, readsCaller: true, pagesVersion: []string{a.deps.Pages.Version()},
 		},
 
 		// People.
 		{pattern: "GET /v1/me/code-keys", answer: a.codeKeysOfMe, limits: ofRecord, deadline: readDeadline, travel: replica},
 		{pattern: "GET /v1/roster/{kind}", answer: a.readRoster, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
-		{pattern: "POST /v1/roster/{kind}", answer: a.changeRoster, limits: ofFile, steps: limitOnly, priority: asExport, deadline: rosterDeadline},
+		{
+			pattern: "POST /v1/roster/{kind}", answer: a.changeRoster, limits: ofFile.with(importQuota),
+			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
+		},
 		{pattern: "GET /v1/people", answer: a.people, limits: ofPage, priority: asBoard, deadline: readDeadline, travel: replica},
 		{pattern: "POST /v1/people/{employee}/pin", answer: a.checkPIN, limits: ofPIN, steps: limitOnly, deadline: readDeadline, travel: idempotent},
 		{pattern: "GET /v1/teams", answer: a.listTeams, limits: ofPage, travel: replica},
 		{pattern: "GET /v1/employees", answer: a.listEmployees, limits: ofPage, travel: replica},
 		{pattern: "GET /v1/employees/{employee}", answer: a.readEmployee, limits: ofPage},
-		{pattern: "PUT /v1/employees/{employee}", answer: a.editEmployee, limits: ofRecord},
+		{pattern: "PUT /v1/employees/{employee}", answer: a.editEmployee, limits: ofRecord.with(smallChangeQuota)},
 		{pattern: "PUT /v1/employees/{employee}/badges/{badge}", answer: a.handOverBadge, limits: ofRecord},
 		{pattern: "DELETE /v1/employees/{employee}/badges/{badge}", answer: a.handOverBadge, limits: ofRecord},
 
@@ -71,7 +74,10 @@ func (a *API) routeTable() []route {
 		{pattern: "PUT /v1/company", answer: a.putCompany, limits: ofDocument},
 		{pattern: "GET /v1/company/states", answer: a.companyStates, limits: ofPage},
 		{pattern: "PUT /v1/company/closing-request", answer: a.askToClose, limits: ofRecord},
-		{pattern: "GET /v1/company/export", answer: a.exportCompany, limits: ofPage, steps: noSteps, priority: asExport, deadline: takeoutDeadline},
+		{
+			pattern: "GET /v1/company/export", answer: a.exportCompany, limits: ofPage.with(exportQuota),
+			steps: noSteps, priority: asExport, deadline: takeoutDeadline,
+		},
 		{pattern: "GET /v1/presets", answer: listPresets, limits: ofRecord, travel: stays},
 		{pattern: "GET /v1/countries", answer: listCountries, limits: ofRecord, travel: stays},
 		{pattern: "GET /v1/source-names", answer: a.sourceNames, limits: ofPage, travel: replica},
@@ -109,8 +115,8 @@ func (a *API) routeTable() []route {
 		{pattern: "PUT /v1/employees/{employee}/work-limits", answer: a.setWorkLimits, limits: ofRecord},
 
 		// Leave and balances.
-		{pattern: "GET /v1/flexitime", answer: a.flexitime, limits: ofPage, priority: asBoard, deadline: flexitimeDeadline},
-		{pattern: "GET /v1/overtime-bank", answer: a.overtimeBank, limits: ofPage, priority: asBoard, deadline: flexitimeDeadline},
+		{pattern: "GET /v1/flexitime", answer: a.flexitime, limits: ofPage.with(flexitimeQuota), priority: asBoard, deadline: flexitimeDeadline},
+		{pattern: "GET /v1/overtime-bank", answer: a.overtimeBank, limits: ofPage.with(flexitimeQuota), priority: asBoard, deadline: flexitimeDeadline},
 		{pattern: "GET /v1/leave-requests", answer: a.listLeave, limits: ofPage},
 		{pattern: "POST /v1/leave-requests", answer: a.requestLeave, limits: ofRecord, travel: idempotent},
 		{pattern: "POST /v1/employees/{employee}/leave-requests/{id}/decision", answer: a.decideLeave, limits: ofRecord},
@@ -127,11 +133,17 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/periods", answer: a.periods, limits: ofPage, deadline: readDeadline},
 		{pattern: "PUT /v1/periods/{period}", answer: a.setPeriod, limits: ofRecord, deadline: closingDeadline},
 		{
-			pattern: "GET /v1/changes", answer: a.changes, limits: ofPage,
+			pattern: "GET /v1/changes", answer: a.changes, limits: ofPage.with(pollQuota),
 			steps: noSteps, priority: asBoard, deadline: maxChangesWait + 2*readDeadline, travel: waiting,
 		},
-		{pattern: "GET /v1/export/{what}", answer: a.export, limits: ofPage, steps: noSteps, priority: asExport, deadline: exportDeadline},
-		{pattern: "GET /v1/payroll/export", answer: a.exportPayroll, limits: ofPage, steps: noSteps, priority: asExport, deadline: exportDeadline},
+		{
+			pattern: "GET /v1/export/{what}", answer: a.export, limits: ofPage.with(exportQuota),
+			steps: noSteps, priority: asExport, deadline: exportDeadline,
+		},
+		{
+			pattern: "GET /v1/payroll/export", answer: a.exportPayroll, limits: ofPage.with(exportQuota),
+			steps: noSteps, priority: asExport, deadline: exportDeadline,
+		},
 		{pattern: "GET /v1/payroll/amounts", answer: a.listPayAmounts, limits: ofRecord},
 		{pattern: "GET /v1/payroll/layouts", answer: a.listLayouts, limits: ofRecord},
 		{pattern: "PUT /v1/payroll/layouts/{layout}", answer: a.changeLayout, limits: ofDocument},
@@ -156,11 +168,14 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/costs", answer: a.costReport, limits: ofPage},
 
 		// Seals and inspectors.
-		{pattern: "GET /v1/periods/{period}/statements", answer: a.periodFile, limits: ofPage, priority: asExport, deadline: exportDeadline},
+		{
+			pattern: "GET /v1/periods/{period}/statements", answer: a.periodFile, limits: ofPage.with(exportQuota),
+			priority: asExport, deadline: exportDeadline,
+		},
 		{pattern: "GET /v1/periods/{period}/seal", answer: a.sealStatus, limits: ofPage},
 		{pattern: "GET /v1/me/statements", answer: a.ownStatements, limits: ofPage},
 		// A large file is streamed. An export's deadline would be too long, because it is also the wait for a peer that hangs.
-		{pattern: "GET /v1/me/statements/{period}", answer: a.ownFile, limits: ofPage, deadline: time.Minute},
+		{pattern: "GET /v1/me/statements/{period}", answer: a.ownFile, limits: ofPage.with(exportQuota), deadline: time.Minute},
 		{pattern: "PUT /v1/me/statements/{period}/confirmation", answer: a.confirmStatement, limits: ofRecord},
 		{pattern: "GET /v1/inspections", answer: a.inspections, limits: ofRecord},
 		{pattern: "POST /v1/inspections", answer: a.addInspection, limits: ofRecord},
@@ -168,32 +183,35 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/inspection", answer: a.inspecting(a.inspect), limits: ofLink, priority: asBoard},
 		{pattern: "GET /v1/inspection/days", answer: a.inspecting(a.inspectDays), limits: ofLink, priority: asBoard},
 		{
-			pattern: "GET /v1/inspection/statements/{period}", answer: a.inspecting(a.inspectFile), limits: ofLink,
+			pattern: "GET /v1/inspection/statements/{period}", answer: a.inspecting(a.inspectFile), limits: ofLink.with(exportQuota),
 			priority: asExport, deadline: exportDeadline,
 		},
 
 		// Files.
 		{
-			pattern: "POST /v1/shifts/import", answer: a.movingIn((*movein.Import).Shifts), limits: ofFile,
+			pattern: "POST /v1/shifts/import", answer: a.movingIn((*movein.Import).Shifts), limits: ofFile.with(importQuota),
 			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{
-			pattern: "POST /v1/leave-balances/import", answer: a.movingIn((*movein.Import).Balances), limits: ofFile,
+			pattern: "POST /v1/leave-balances/import", answer: a.movingIn((*movein.Import).Balances), limits: ofFile.with(importQuota),
 			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{
-			pattern: "POST /v1/wages/import", answer: a.movingIn((*movein.Import).Wages), limits: ofFile,
+			pattern: "POST /v1/wages/import", answer: a.movingIn((*movein.Import).Wages), limits: ofFile.with(importQuota),
 			steps: limitOnly, priority: asExport, deadline: rosterDeadline,
 		},
 		{pattern: "GET /v1/import-answers", answer: a.listImportAnswers, limits: ofRecord},
 		{pattern: "PUT /v1/import-answers", answer: a.changeImportAnswers, limits: ofDocument},
 		{pattern: "POST /v1/import-answers", answer: a.changeImportAnswers, limits: ofDocument},
 		{
-			pattern: "POST /v1/punch-files", answer: a.readPunchFile, limits: ofFile,
+			pattern: "POST /v1/punch-files", answer: a.readPunchFile, limits: ofFile.with(importQuota),
 			steps: limitOnly, priority: asExport, deadline: rosterDeadline, travel: idempotent,
 		},
 		{pattern: "GET /v1/imports", answer: a.listImports, limits: ofPage, priority: asExport},
-		{pattern: "POST /v1/imports", answer: a.rememberImport, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
+		{
+			pattern: "POST /v1/imports", answer: a.rememberImport, limits: ofFile.with(recordQuota),
+			priority: asExport, deadline: rosterDeadline, travel: idempotent,
+		},
 		{pattern: "POST /v1/imports/parts", answer: a.carryOutParts, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "POST /v1/imports/impact", answer: a.previewPunches, limits: ofFile, priority: asExport, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/employees/{employee}/punch-details", answer: a.punchDetails, limits: ofPage},

@@ -205,7 +205,7 @@ func TestTheEntryNodeRepeatsOnlyWhatIsSafe(t *testing.T) {
 		"the peer shuts down":     {func(p *pair) { p.receiver.Close(context.Background()) }, makeCode, code, http.StatusCreated},
 		"the peer has no free slot": {func(p *pair) {
 			for i := range maxReads {
-				p.near.reading.Enter(strconv.Itoa(i))
+				_, _ = (&call{api: p.near.API, limits: &ofPage, caller: auth.Identity{Company: strconv.Itoa(i)}}).take(readQuota)
 			}
 		}, makeCode, code, http.StatusCreated},
 		"the peer lacks the key": {func(p *pair) {

@@ -136,21 +136,18 @@ func (a *API) ownFile(c *call) (reply, error) {
 	if page.Small() {
 		return reply{status: http.StatusOK}, a.writeFile(c, c.buf, q, page, func(*seal.Item) {})
 	}
-	leave, err := a.shares.take(largeStatementQuota, c.caller)
+	ofEmployees, err := c.take(largeStatementQuota)
 	if err != nil {
 		return reply{}, err
 	}
-	defer leave()
-	release, err := a.takeExportSlot(c)
+	defer ofEmployees.release()
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	return a.sendFile(c, q, page, func(*seal.Item) {}), nil
 }
-
-// largeStatementQuota lets all employees of a company hold only one of its export slots, so that they cannot lock out payroll.
-var largeStatementQuota = quota{what: "downloads of large statements", perCompany: 1, perCaller: 1}
 
 func (a *API) periodFile(c *call) (reply, error) {
 	p := c.parameters("since", "employee")
@@ -169,11 +166,11 @@ func (a *API) periodFile(c *call) (reply, error) {
 
 // streamFile sends a period's file of sealed statements if admit accepts the period.
 func (a *API) streamFile(c *call, q sealing.Query, edit func(*seal.Item), admit func(*seal.Period) error) (reply, error) {
-	release, err := a.takeExportSlot(c)
+	held, err := c.take(c.limits.costly)
 	if err != nil {
 		return reply{}, err
 	}
-	defer release()
+	defer held.release()
 	periods, err := a.sealPeriods(c)
 	if err != nil {
 		return reply{}, err

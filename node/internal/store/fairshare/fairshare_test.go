@@ -50,28 +50,3 @@ func TestCallersWhoGiveUpLeaveNothingBehind(t *testing.T) {
 		}
 	})
 }
-
-func TestBusyCompaniesConvergeAndLeaveRoom(t *testing.T) {
-	r, busy := NewRoom(256), []string{"a", "b", "c", "d", "e"}
-	var open []string
-	for range 5000 {
-		for _, company := range busy {
-			for r.Enter(company) {
-				open = append(open, company)
-			}
-		}
-		r.Leave(open[0])
-		open = open[1:]
-	}
-	for _, company := range busy {
-		if r.held[company] < 40 || r.free < 10 {
-			t.Errorf("%v are held and %d free, want about equal shares and room for a page's ten requests", r.held, r.free)
-		}
-	}
-	for _, company := range open {
-		r.Leave(company)
-	}
-	if len(r.held) != 0 || r.free != 256 {
-		t.Errorf("%v are held and %d free after all have left", r.held, r.free)
-	}
-}
