@@ -13,8 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-// listPresets lists a preset with rules that 0.5 does not know only on request, because a client of that release may refuse
-// the whole list for one unknown value.
+// listPresets answers GET /v1/presets. As the API document says, it lists some presets only with the parameter all.
 func listPresets(c *call) (reply, error) {
 	p := c.parameters("all")
 	all := p.flag("all")

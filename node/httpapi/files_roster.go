@@ -89,7 +89,7 @@ func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 	return q, p.err
 }
 
-// readingFlags reads the options that every import of a table has, and that release 0.6 lacks.
+// readingFlags reads the options that every import of a table has.
 func (p *parameters) readingFlags(opts *table.Options) {
 	opts.AskValues = p.flag("ask_values")
 	opts.Ask = opts.Ask || opts.AskValues

@@ -127,8 +127,7 @@ func (a *API) people(c *call) (reply, error) {
 		body.SiteZone = cmp.Or(site.Zone, settings.Zone)
 		today = board.Today(c.at, settings, co.locationOf(body.SiteZone, today))
 	}
-	// Jobs are offered only after the upgrade is finalized, because a node of release 0.3 would refuse a punch with a
-	// job.
+	// As the API document says, jobs are offered only after the upgrade is finalized.
 	finalized := a.store.Finalized()
 	for i := range body.People {
 		p := &list[i]

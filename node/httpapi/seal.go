@@ -27,8 +27,8 @@ func (a *API) startSealing(c *call, home, period string) seal.State {
 	return ""
 }
 
-// resumeSealing wakes the sealer if a period needs a seal and sealing has not begun. This happens when a node of release
-// 0.3 closes a period again, because such a node records no work for the sealer in the database.
+// resumeSealing wakes the sealer if a period needs a seal and sealing has not begun. A period that release 0.3 has closed again
+// is stored that way, without any work for the sealer.
 func (a *API) resumeSealing(c *call, home string, periods ...seal.Period) {
 	if slices.ContainsFunc(periods, func(p seal.Period) bool { return p.State(a.deps.Sealer.Keys()) == seal.Sealing && !p.Begun() }) {
 		a.deps.Sealer.Wake(home, c.caller.Company)
