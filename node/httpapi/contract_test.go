@@ -294,6 +294,7 @@ func situations(tb testing.TB, s *shop, h *harness, operation string) map[string
 		other := newShop(tb)
 		other.hire("anna", "Anna", "")
 		*r = redeem(other.addCode("anna"))
+		other.exec(`UPDATE sessions SET maker = 'boss' WHERE company_id = $1`) // an operator's code would be accepted
 		other.exec(`INSERT INTO company_documents (crdb_region, company_id, name, document) VALUES ('eu-west', $1, 'sign-in', '{"require_provider":true}')`)
 	})
 	signIn[404] = situation{request: redeem(enrol.NewCode())}

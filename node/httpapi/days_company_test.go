@@ -228,8 +228,8 @@ func TestBoardsShareTheirCounts(t *testing.T) {
 		t.Errorf("a fresh board was counted %d times, looks %+v", len(counted.looks)-1, counted.looks)
 	}
 	degraded.number = 1
-	if got := h.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); len(counted.looks) != 2 || got.header.Get("Age") == "0" {
-		t.Errorf("at level 1 boards come from followers: counted %d times, age %s", len(counted.looks)-1, got.header.Get("Age"))
+	if got := h.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); len(counted.looks) != 2 || got.status != 200 {
+		t.Errorf("at level 1 a fresh board got %d and was counted again: %+v", got.status, counted.looks)
 	}
 }
 

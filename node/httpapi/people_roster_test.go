@@ -36,13 +36,6 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 	if !slices.Contains(actors, "boss manager") {
 		t.Errorf("the audit log has the actors %q, want the caller", actors)
 	}
-	const pastSettings = `{"zone":"UTC","effective_from":"2026-01-01"}`
-	for _, c := range []struct{ query, want string }{{"", `"created":0`}, {"?rebuild=1", `"created":1`}} {
-		got := h.send(t, request{method: "POST", path: "/v1/roster/settings" + c.query, authorization: post.authorization, body: pastSettings})
-		if !strings.Contains(string(got.body), c.want) {
-			t.Errorf("settings in the past with %q: %d %s, want %s", c.query, got.status, got.body, c.want)
-		}
-	}
 	post.header, post.path, post.body = nil, post.path+"?rebuild=1", `[{"employee":"finn","name":"Finn"},{"employee":"gina","name":"Gina"}]`
 	if got := h.send(t, post); got.status != http.StatusOK || len(s.employees()) != 3 {
 		t.Errorf("answered %d %s; saved %+v", got.status, got.body, s.employees())
@@ -73,6 +66,19 @@ func TestTheRosterIsChangedAsFilesChangeIt(t *testing.T) {
 	post.body += strings.Repeat(" ", smallRosterBody)
 	if got := h.send(t, post); got.status != http.StatusServiceUnavailable || got.problem(t).Code != punch.Overloaded {
 		t.Errorf("a large change while others import: %d %s", got.status, got.body)
+	}
+}
+
+func TestPastDaysChangeOnlyWithRebuild(t *testing.T) {
+	h := newStaffedShop(t).serve(t)
+	for _, c := range []struct{ query, want string }{{"", `"code":"conflict"`}, {"?rebuild=1", `"created":1`}} {
+		got := h.send(t, request{
+			method: "POST", path: "/v1/roster/settings" + c.query, authorization: h.as(t, auth.Manager, "boss"),
+			body: `{"zone":"UTC","effective_from":"2026-02-28"}`,
+		})
+		if !strings.Contains(string(got.body), c.want) {
+			t.Errorf("settings from yesterday with %q: %d %s, want %s", c.query, got.status, got.body, c.want)
+		}
 	}
 }
 

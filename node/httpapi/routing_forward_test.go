@@ -109,6 +109,7 @@ func (p *pair) ask(t *testing.T, line, body string) response {
 
 func TestEveryRouteMakesOneHopAtMost(t *testing.T) {
 	p := newPairOf(t, newShop(t).serve)
+	p.near.eventsFor = 0 // a stream has no other end
 	for _, rt := range p.entry.routes() {
 		pattern := rt.method + " " + rt.path
 		want := int64(1)

@@ -109,10 +109,15 @@ func newShop(tb testing.TB) *shop {
 	database.once.Do(func() { database.err = startDatabase(context.Background()) })
 	s := &shop{tb: tb, id: "c-" + punch.NewID().String(), store: database.store}
 	s.must(database.err)
-	outcomes, err := s.store.CreateCompanies(tb.Context(), access.Operator("test"), []crdb.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
+	s.create()
+	return s
+}
+
+func (s *shop) create() {
+	s.tb.Helper()
+	outcomes, err := s.store.CreateCompanies(s.tb.Context(), access.Operator("test"), []crdb.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
 	s.must(err)
 	s.must(outcomes[0])
-	return s
 }
 
 // newStaffedShop has three employees of two teams around the test's clock, Sunday 2026-03-01 09:00 in Berlin. Anna has worked on
