@@ -17,7 +17,6 @@ import (
 	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 const (
@@ -46,7 +45,7 @@ func (n *Node) startUpkeepWatch(ctx context.Context) error {
 // watchUpkeep polls the state of backups and the disk until ctx ends. While the database is unreachable it keeps
 // measuring the disk that the last successful query named, because a full disk may be the cause of the outage.
 func (n *Node) watchUpkeep(ctx context.Context) {
-	var last store.Upkeep
+	var last crdb.Upkeep
 	for {
 		attempt, cancel := context.WithTimeout(ctx, examineTimeout)
 		if now, err := n.db.Upkeep(attempt); err == nil {
@@ -62,7 +61,7 @@ func (n *Node) watchUpkeep(ctx context.Context) {
 	}
 }
 
-func describeUpkeep(u store.Upkeep, now time.Time) *adminapi.Upkeep {
+func describeUpkeep(u crdb.Upkeep, now time.Time) *adminapi.Upkeep {
 	return &adminapi.Upkeep{
 		Backup: describeBackup("backup", u.Backup, now), BackupCopy: describeBackup("backup on the second disk", u.BackupCopy, now),
 		Disk: localDisk(debianClusters, u.LocalCluster),

@@ -62,7 +62,7 @@ func (c *colleagues) members() map[string]board.Member {
 	return members
 }
 
-// Members implements store.Store.
+// Members returns the teams and sites of those of the people who are on the roster, without their zones.
 func (db *DB) Members(ctx context.Context, home, company string, employees []string, look board.Look) (map[string]board.Member, error) {
 	var staff *colleagues
 	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -19,7 +18,7 @@ func TestAccessIsCheckedDuringAMove(t *testing.T) {
 		if err := s.SetRoles(s.ctx, company, "tina", access.Parse("manager", "red"), ""); err != nil {
 			t.Fatal(err)
 		}
-		begun := store.WithMemo(s.ctx) // a request that remembers the old home
+		begun := WithMemo(s.ctx) // a request that remembers the old home
 		read := func() map[string]string {
 			s.awaitPolls()
 			people, _, err := s.RosterPeople(s.ctx, home, roster.PeopleQuery{Company: company, Limit: 9}, board.Look{Fresh: true})

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -64,7 +63,7 @@ func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s a
 // lockAccess takes the company's lock and returns its home. Revocations and new codes both take it, so that a code cannot
 // be made while its maker is being revoked, and survive that revocation.
 func (db *DB) lockAccess(ctx context.Context, tx pgx.Tx, company string) (string, error) {
-	return store.Memoized(ctx, accessKey(company), func() (home string, err error) {
+	return memoized(ctx, accessKey(company), func() (home string, err error) {
 		if home, err = db.auditHome(ctx, tx, company); err == nil {
 			_, err = db.lockSheet(ctx, tx, region.Name(home), company)
 		}

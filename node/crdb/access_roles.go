@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -88,7 +87,7 @@ func (db *DB) changeAccess(ctx context.Context, by enrol.Session, do func(contex
 		return do(ctx, homeView(tx, region.Name(home), by.Company))
 	})
 	if err == nil {
-		store.Memoize(ctx, homeKey(by.Company), region.Name(home))
+		memoize(ctx, homeKey(by.Company), region.Name(home))
 	}
 	return err
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -227,7 +226,7 @@ const endSessionsSQL = `UPDATE sessions SET ends_at = statement_timestamp(), cha
 
 // auditHome returns the home of a company, and keeps it from moving until the transaction ends.
 func (db *DB) auditHome(ctx context.Context, tx pgx.Tx, company string) (string, error) {
-	return store.Memoized(ctx, fenceKey(company), func() (home string, err error) {
+	return memoized(ctx, fenceKey(company), func() (home string, err error) {
 		if err := tx.QueryRow(ctx, `SELECT home_region::text FROM companies WHERE company_id = $1`, company).Scan(&home); isNoRows(err) {
 			return "", punch.Errorf(punch.UnknownCompany, "there is no company %s", company)
 		} else if err != nil {

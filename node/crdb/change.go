@@ -15,10 +15,10 @@ import (
 	"github.com/punchclock/punchclock/node/roster"
 )
 
-// Apply implements store.Store. In one transaction it takes the company's lock, loads the facts that the change needs,
-// lets package change decide, and writes the plan with its entries for the feed and the audit log. The lock keeps the
-// facts valid until the commit, at the price that a company's changes and folds run one at a time. A dry run returns the
-// plan without writing it, and shows it to r.Observe.
+// Apply decides and stores a change, in one transaction under the company's lock. In one transaction it takes the company's
+// lock, loads the facts that the change needs, lets package change decide, and writes the plan with its entries for the feed
+// and the audit log. The lock keeps the facts valid until the commit, at the price that a company's changes and folds run
+// one at a time. A dry run returns the plan without writing it, and shows it to r.Observe.
 //
 // While the company moves to another region, the error is Unavailable.
 func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
@@ -142,7 +142,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 	return v.record(ctx, by, plan.History)
 }
 
-// RulesVersion implements store.Store.
+// RulesVersion returns what If-Match is compared with in an import of settings or schedules.
 func (db *DB) RulesVersion(ctx context.Context, home, company string, kind roster.Kind, look board.Look) (string, error) {
 	l := factLoader{db: db}
 	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {

@@ -160,8 +160,9 @@ func (db *DB) Homes(ctx context.Context, limit int, put func(company string, hom
 	return db.homes(ctx, "", limit, companiesPage, put)
 }
 
-// ChangedHomes implements store.Store. A company's version only ever increases, so the sum of all versions changes
-// whenever any company does.
+// ChangedHomes returns the total number of changes to companies. Unless that equals known, it also calls put for every
+// company that has ever been changed. A company's version only ever increases, so the sum of all versions changes whenever
+// any company does.
 func (db *DB) ChangedHomes(ctx context.Context, known int64, put func(string, region.Home)) (changes int64, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		return pool.QueryRow(ctx, `SELECT coalesce(sum(version - 1), 0)::int8 FROM companies WHERE version > 1`).Scan(&changes)

@@ -16,7 +16,7 @@ const (
 	closingAction = "company closing"
 )
 
-// AskToClose implements store.Store. A repeated request keeps the time of the first.
+// AskToClose stores or withdraws an owner's request. A repeated request keeps the time of the first.
 func (db *DB) AskToClose(ctx context.Context, by access.Actor, company string, asked bool) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var stored state.Request
@@ -33,7 +33,8 @@ func (db *DB) AskToClose(ctx context.Context, by access.Actor, company string, a
 	})
 }
 
-// CloseCompany implements store.Store. Closing a closed company changes nothing, so its 30 days do not start again.
+// CloseCompany closes a company, and needs the migrator's role. Closing a closed company changes nothing, so its 30 days do
+// not start again.
 func (db *DB) CloseCompany(ctx context.Context, by access.Actor, company string) error {
 	_, err := db.switchCompany(ctx, by, company, closingAction, func(c *Company) (bool, error) {
 		states := c.states(time.Now())
@@ -52,7 +53,8 @@ func (db *DB) CloseCompany(ctx context.Context, by access.Actor, company string)
 	return err
 }
 
-// ReopenCompany implements store.Store. It withdraws the owner's request first, so that a later closing needs a new one.
+// ReopenCompany reports whether it has reopened a closed company, and needs the migrator's role. It withdraws the owner's
+// request first, so that a later closing needs a new one.
 func (db *DB) ReopenCompany(ctx context.Context, by access.Actor, company string) (bool, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {

@@ -25,8 +25,9 @@ func errIDErased(company string) error {
 	return punch.Errorf(punch.Conflict, "the id %s belonged to a company that was erased, and is never used again; choose another", company)
 }
 
-// EraseCompany implements store.Store. It goes through the tables again even for a finished erasure, because a restore by
-// release 0.6 gives every company a few rows.
+// EraseCompany deletes a closed company's rows, and needs the migrator's role. It reports each batch of rows to progress,
+// and continues where an interrupted call has stopped. It goes through the tables again even for a finished erasure, because
+// a restore by release 0.6 gives every company a few rows.
 func (db *DB) EraseCompany(ctx context.Context, by access.Actor, company string, progress func(table string, rows int)) error {
 	if err := db.checkTables(ctx); err != nil {
 		return err

@@ -21,8 +21,9 @@ func (v *companyView) queueDeletion(d *deletion) {
 		FROM erasures AS e WHERE HERE(e)`).QueryRow(func(row pgx.Row) error { return row.Scan(&d.erasing, &d.keptFrom) })
 }
 
-// IsDeleting implements store.Store. An adjustment of any earlier date may be paid in a range, so an unfinished erasure counts
-// whatever its dates are.
+// IsDeleting reports whether retention or a person's erasure has begun to change what is paid from a date on, and has not
+// finished. An adjustment of any earlier date may be paid in a range, so an unfinished erasure counts whatever its dates
+// are.
 func (db *DB) IsDeleting(ctx context.Context, home, company string, from attendance.Date) (deleting bool, err error) {
 	periods, err := db.laterPeriods(ctx, home, company, from)
 	begun := periods.deletion

@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/days"
 )
 
 // restoredControl names the row of the table controls that marks a database as restored from a backup.
@@ -89,7 +89,7 @@ func markNewCompanies(ctx context.Context, tx pgx.Tx, created []feedCounter) err
 	for _, c := range created {
 		ids = append(ids, c.Company)
 	}
-	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), store.RestoreSource, since, restored, ids)
+	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), RestoreSource, since, restored, ids)
 	return err
 }
 
@@ -121,7 +121,7 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("work out the time of the backup: %w", err)
 	}
 	since = since.Add(-commitMargin)
-	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), store.RestoreSource, since, found); err != nil {
+	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), RestoreSource, since, found); err != nil {
 		return fmt.Errorf("mark totals as incomplete: %w", err)
 	}
 	// A device may not have answered the request of an earlier restore when this backup was made.
@@ -246,25 +246,51 @@ func (db *DB) ResendSince() string {
 	return since
 }
 
-// Restore implements store.Store. It finds the progress of resending by counting punches, so that recording a punch needs
-// no extra read or write.
-func (db *DB) Restore(ctx context.Context, home, company string) (r store.Restore, err error) {
+// RestoreSource is the name of an artificial source that stands for the punches lost by restoring a backup.
+//
+// After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
+// for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
+// only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
+const RestoreSource = days.RestoreSource
+
+// MaxResenders bounds Restore.Senders.
+const MaxResenders = 500
+
+// Restore describes the span of time whose punches a company has lost in a restore, and who may have to resend them.
+type Restore struct {
+	From, Until time.Time
+	// Senders lists everyone who has sent a punch since two weeks before the span, those with the fewest Punches first.
+	// If the list is truncated, it has MaxResenders+1 elements.
+	Senders []Resender
+}
+
+// Resender is a kiosk or time clock, or all phones of a person.
+type Resender struct {
+	Subject string `json:"subject"`
+	Kiosk   bool   `json:"kiosk"`
+	Name    string `json:"name,omitempty"`
+	Punches int    `json:"punches"` // made before the restore and recorded after it
+}
+
+// Restore returns the zero value if the company does not wait for RestoreSource. It finds the progress of resending by
+// counting punches, so that recording a punch needs no extra read or write.
+func (db *DB) Restore(ctx context.Context, home, company string) (r Restore, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		r = store.Restore{} // discard the result of a failed attempt
+		r = Restore{} // discard the result of a failed attempt
 		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],
-			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, store.RestoreSource)
+			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, RestoreSource)
 		if err != nil || len(spans) == 0 {
 			return err
 		}
 		r.From = spans[0].From
 		r.Until = spans[0].Until
-		r.Senders, err = collect(ctx, v.last(), pgx.RowToStructByPos[store.Resender], `
+		r.Senders, err = collect(ctx, v.last(), pgx.RowToStructByPos[Resender], `
 			SELECT t.subject, t.kiosk, CASE WHEN t.kiosk THEN '' ELSE coalesce(e.name, '') END, t.punches FROM (
 				SELECT p.sender_subject AS subject, p.sender_role = 'kiosk' AS kiosk,
 					count(CASE WHEN p.recorded_at >= $5 AND p.punched_at < $5 THEN 1 END) AS punches
 				FROM punches AS p WHERE HERE(p) AND p.day >= $4::date AND p.sender_subject <> ''
 				GROUP BY 1, 2 ORDER BY 3, 1, 2 LIMIT $6) AS t`+db.joinEmployeeUnhinted("t.subject")+`
-			ORDER BY t.punches, t.subject, t.kiosk`, r.From.Add(-receiptsKept), r.Until, store.MaxResenders+1)
+			ORDER BY t.punches, t.subject, t.kiosk`, r.From.Add(-receiptsKept), r.Until, MaxResenders+1)
 		return err
 	})
 	return r, err

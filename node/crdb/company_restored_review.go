@@ -11,14 +11,13 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 const (
 	// restoreWaitDocument is the name of state.Wait among a company's documents.
 	restoreWaitDocument = "restore_wait"
-	// restoreReviewDocument is the name of a store.RestoreReview. Among an owner's documents it is her own confirmation. Among
+	// restoreReviewDocument is the name of a RestoreReview. Among an owner's documents it is her own confirmation. Among
 	// the company's it is state.Reviews.Done, which release 0.6 reads and writes too.
 	restoreReviewDocument = "restore_review"
 
@@ -96,9 +95,9 @@ func statesOfWait(document string) state.Set {
 // latestRestoreKey is the key of the latest restore in a request's memo.
 type latestRestoreKey struct{}
 
-// LatestRestore implements store.Store.
+// LatestRestore returns when the database was last restored, or zero.
 func (db *DB) LatestRestore(ctx context.Context) (time.Time, error) {
-	return store.Memoized(ctx, latestRestoreKey{}, func() (at time.Time, err error) {
+	return memoized(ctx, latestRestoreKey{}, func() (at time.Time, err error) {
 		err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 			at, err = latestRestore(ctx, pool)
 			return err
@@ -116,7 +115,7 @@ func (v *companyView) queueLatestRestore(at *time.Time) {
 // readReviews reads the owners only if a review may be due, because finding them scans the roster.
 func (v *companyView) readReviews(ctx context.Context, r *state.Reviews) error {
 	*r = state.Reviews{}
-	var done store.RestoreReview
+	var done RestoreReview
 	v.queueLatestRestore(&r.Latest)
 	v.queueDocument(restoreWaitDocument, &r.Wait)
 	v.queueDocument(restoreReviewDocument, &done)
@@ -144,24 +143,30 @@ func scanOwner(row pgx.CollectableRow) (o state.Owner, err error) {
 	if err := row.Scan(&o.Employee, &o.Name, &document); err != nil {
 		return o, err
 	}
-	var review store.RestoreReview
+	var review RestoreReview
 	err = json.Unmarshal([]byte(document), &review)
 	o.Reviewed = review.RestoredAt
 	return o, err
 }
 
-// DueReview implements store.Store. Owners' pages call it whenever they open, so it is also where a wait ends whose last
-// awaited owner has gone in a way that no code of this release has seen.
-func (db *DB) DueReview(ctx context.Context, company, employee string) (store.RestoreReview, error) {
+// RestoreReview is an owner's review of the access that a restore may have brought back.
+type RestoreReview struct {
+	RestoredAt time.Time `json:"restored_at,omitzero"`
+}
+
+// DueReview returns the review that a caller has to confirm, or the zero value. employee is empty for an operator. Owners'
+// pages call it whenever they open, so it is also where a wait ends whose last awaited owner has gone in a way that no code
+// of this release has seen.
+func (db *DB) DueReview(ctx context.Context, company, employee string) (RestoreReview, error) {
 	var reviews state.Reviews
 	err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error { return v.readReviews(ctx, &reviews) })
 	if err != nil {
-		return store.RestoreReview{}, err
+		return RestoreReview{}, err
 	}
 	if reviews.Over() {
 		db.endWaitIfOver(ctx, company)
 	}
-	return store.RestoreReview{RestoredAt: reviews.DueFor(employee)}, nil
+	return RestoreReview{RestoredAt: reviews.DueFor(employee)}, nil
 }
 
 // withReviews runs do under the company's lock.
@@ -175,13 +180,13 @@ func (db *DB) withReviews(ctx context.Context, company string, do func(context.C
 	})
 }
 
-// ConfirmReview implements store.Store.
-func (db *DB) ConfirmReview(ctx context.Context, by access.Actor, company, employee string, done store.RestoreReview) error {
+// ConfirmReview does nothing if no review is due, and refuses a review of another restore than the latest.
+func (db *DB) ConfirmReview(ctx context.Context, by access.Actor, company, employee string, done RestoreReview) error {
 	if due, err := db.DueReview(ctx, company, employee); err != nil || due.RestoredAt.IsZero() {
 		return err
 	}
 	return db.withReviews(ctx, company, func(ctx context.Context, v *companyView, r *state.Reviews) error {
-		due := store.RestoreReview{RestoredAt: r.Restore()}
+		due := RestoreReview{RestoredAt: r.Restore()}
 		if !due.RestoredAt.Equal(done.RestoredAt) {
 			return punch.Errorf(punch.Conflict, "the latest restore was at %s; review the access after that restore", due.RestoredAt.Format(time.RFC3339Nano))
 		}
@@ -213,7 +218,7 @@ func (db *DB) endWaitIfOver(ctx context.Context, company string) {
 
 // finishReviews records that no owner is left to ask.
 func (v *companyView) finishReviews(ctx context.Context, by access.Actor, r *state.Reviews) error {
-	if err := v.putDocument(ctx, by, restoreReviewDocument, store.RestoreReview{RestoredAt: r.Restore()}); err != nil {
+	if err := v.putDocument(ctx, by, restoreReviewDocument, RestoreReview{RestoredAt: r.Restore()}); err != nil {
 		return err
 	}
 	return v.deleteWait(ctx, by, "reviewed")
@@ -228,7 +233,8 @@ func (v *companyView) deleteWait(ctx context.Context, by access.Actor, why strin
 	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "restore", subject: why})
 }
 
-// ReleaseWebhooks implements store.Store.
+// ReleaseWebhooks lets a restored company's own webhooks go on, although not all owners have reviewed the restore. It
+// reports whether it has changed anything.
 func (db *DB) ReleaseWebhooks(ctx context.Context, by access.Actor, company string) (changed bool, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var wait state.Wait
@@ -246,7 +252,7 @@ func (db *DB) ReleaseWebhooks(ctx context.Context, by access.Actor, company stri
 	return changed, err
 }
 
-// EndWait implements store.Store. The owners are still asked for their reviews.
+// EndWait is like ReleaseWebhooks, and also lets the company's deleting go on. The owners are still asked for their reviews.
 func (db *DB) EndWait(ctx context.Context, by access.Actor, company string) (changed bool, err error) {
 	err = db.withReviews(ctx, company, func(ctx context.Context, v *companyView, r *state.Reviews) error {
 		changed = !r.Wait.RestoredAt.IsZero()

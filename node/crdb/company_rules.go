@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -27,7 +26,7 @@ func (db *DB) WorkSheet(ctx context.Context, home region.Name, work timesheet.Wo
 
 // Settings implements rosterfile.Store. A company without settings has the default ones in its time zone.
 func (db *DB) Settings(ctx context.Context, company string) (list []attendance.Settings, err error) {
-	list, err = store.Memoized(ctx, settingsKey(company), func() (list []attendance.Settings, err error) {
+	list, err = memoized(ctx, settingsKey(company), func() (list []attendance.Settings, err error) {
 		err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 			v.queueSettings(&list)
 			return nil

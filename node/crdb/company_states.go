@@ -29,7 +29,7 @@ func (c *Company) hasFence() bool {
 // notErased is the condition that a row of companies is no tombstone.
 const notErased = `suspension_reason NOT IN ('` + state.ErasingReason + `', '` + state.ErasedReason + `')`
 
-// States implements store.Store.
+// States reads all states of a company. It also ends a wait after a restore if no owner is left to wait for.
 func (db *DB) States(ctx context.Context, company string) (state.Report, error) {
 	c, err := db.Company(ctx, company)
 	if err != nil {
@@ -84,7 +84,7 @@ const homeStatesSQL = `SELECT company_id, false, '' FROM homes WHERE crdb_region
 		WHERE suspended AND home_region = $1::text::crdb_internal_region AND coalesce(suspended_until > now(), true) AND ` + notErased + `
 	ORDER BY 1`
 
-// CompanyStates implements store.Store.
+// CompanyStates implements timesheet.Store.
 func (db *DB) CompanyStates(ctx context.Context, home region.Name) (all []string, states map[string]state.Set, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		all = nil
@@ -103,7 +103,8 @@ func (db *DB) CompanyStates(ctx context.Context, home region.Name) (all []string
 	return all, states, err
 }
 
-// StatesOverview implements store.Store.
+// StatesOverview reads a row of every company, so it may be some seconds old unless fresh is set. Commands set it, because
+// an operator may run one right after the command whose result it must find.
 func (db *DB) StatesOverview(ctx context.Context, fresh bool) (o state.Overview, _ error) {
 	regions, err := db.Regions(ctx)
 	if err != nil {

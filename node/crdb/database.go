@@ -22,7 +22,6 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -137,7 +136,7 @@ type DB struct {
 	tablesKnown   atomic.Bool      // the database has no regional table that a move would leave behind
 	resendSince   atomic.Value     // a string, for ResendSince
 
-	upgrade atomic.Pointer[store.Upgrade] // as last read, for storedForms
+	upgrade atomic.Pointer[Upgrade] // as last read, for storedForms
 }
 
 // Open connects, detects the engine and prepares the pools. It tries until ctx is done, because a node may start before

@@ -26,8 +26,10 @@ func queueMoveSource(tx *dbconn.Tx, home, company string, sources *[]board.Sourc
 	})
 }
 
-// FoldedBoard implements store.Store. The mover carries corrections before their decisions, so for that short time a request
-// that was accepted counts as waiting. That is one reason why such a board is never complete.
+// FoldedBoard returns everyone on a board, with days that are folded in memory from the rows of both regions of a moving
+// company. It returns TooLarge if the board has more people than q.Limit. The mover carries corrections before their
+// decisions, so for that short time a request that was accepted counts as waiting. That is one reason why such a board is
+// never complete.
 func (db *DB) FoldedBoard(ctx context.Context, home string, q board.Query, now time.Time) (rows []board.Row, err error) {
 	var sheet timesheet.Sheet
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {

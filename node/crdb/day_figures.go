@@ -40,7 +40,8 @@ var summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' 
 		count(*), coalesce(sum(d.late_seconds), 0)::int8, coalesce(sum(d.overtime_seconds), 0)::int8
 	FROM days AS d WHERE HERE(d) AND d.employee_id = ANY ($4::text[]) AND d.work_date BETWEEN $5 AND $6 GROUP BY 1, 2, 3`
 
-// SummedPeople implements store.Store.
+// SummedPeople returns the listed people in the same order. It adds up the stored figures of their days, and returns only
+// the other days.
 func (db *DB) SummedPeople(
 	ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look,
 ) (people []days.SummedPerson, err error) {
@@ -75,7 +76,7 @@ func (db *DB) SummedPeople(
 // figuresPage is how many days WrongFigures reads with one statement.
 const figuresPage = 2000
 
-// WrongFigures implements store.Store.
+// WrongFigures returns the days from one date to another whose stored figures differ from those of their documents.
 func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []timesheet.DayKey, _ error) {
 	for after := (timesheet.DayKey{Date: from}); ; {
 		var page []figuresRow

@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -54,7 +53,7 @@ func (db *DB) FlexitimeBalances(ctx context.Context, home string, q ledger.Flexi
 	return list, nil
 }
 
-// FlexitimeLedger implements store.Store.
+// FlexitimeLedger adds up the flexitime account that opened describes, and returns it with its lines.
 func (db *DB) FlexitimeLedger(ctx context.Context, home string, q ledger.FlexitimeQuery, opened ledger.FlexitimeBalance) (*ledger.FlexitimeAccount, error) {
 	r := newFlexitimeRead(q.Date, []ledger.FlexitimeBalance{opened})
 	if err := db.readFlexitime(ctx, home, q.Company, flexitimeLook(q), r); err != nil {
@@ -67,17 +66,25 @@ func flexitimeLook(q ledger.FlexitimeQuery) board.Look {
 	return board.Look{Fresh: true, Nearby: !q.Primary}
 }
 
-// VisitBalance implements store.Store.
-func (db *DB) VisitBalance(ctx context.Context, home string, q store.VisitQuery, today attendance.Date) (*store.VisitBalance, error) {
+// VisitBalance is a flexitime balance from stored days.
+type VisitBalance struct {
+	Seconds *int64 `json:"balance_seconds,omitzero"`
+	// Unsettled says that a past date has not been folded yet. The balance is then available only from a read that folds
+	// the missing days first.
+	Unsettled bool `json:"unsettled,omitzero"`
+}
+
+// VisitBalance adds up the stored days of a flexitime account until today.
+func (db *DB) VisitBalance(ctx context.Context, home string, q VisitQuery, today attendance.Date) (*VisitBalance, error) {
 	r := newOwnFlexitimeRead(q.Employee, today)
 	r.planOnce = db.Engine != CockroachDB
 	if err := db.readFlexitime(ctx, home, q.Company, q.Look, r); err != nil {
 		return nil, err
 	}
 	if len(r.sums) == 0 || r.sums[0].Seconds == nil {
-		return new(store.VisitBalance), nil
+		return new(VisitBalance), nil
 	}
-	return &store.VisitBalance{Seconds: r.sums[0].Seconds, Unsettled: r.sums[0].LacksDay(today - 1)}, nil
+	return &VisitBalance{Seconds: r.sums[0].Seconds, Unsettled: r.sums[0].LacksDay(today - 1)}, nil
 }
 
 // These are conditions on the flexitime account of the employee e. accountRemoved holds if erasure or retention has

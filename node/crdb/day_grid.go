@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // hasException holds for the days in which summary.ExceptionsOf finds something. It repeats the predicate of the partial index
@@ -41,7 +40,7 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 		age, err = read(days.RankOther)
 	}
 	if err == nil && age == 0 {
-		store.Memoize(ctx, periodsKey(q.Company), periods)
+		memoize(ctx, periodsKey(q.Company), periods)
 	}
 	return list, err
 }

@@ -74,7 +74,8 @@ type untimelyPunches struct {
 	sender punch.Sender
 }
 
-// OwnPay implements store.Store. The changes are read before the punches, which take far longer in a large company.
+// OwnPay returns what people did that raises their own pay in a run. After an error it returns what it has found so far. The
+// changes are read before the punches, which take far longer in a large company.
 func (db *DB) OwnPay(ctx context.Context, home, company string, review payroll.Review) (payroll.OwnPayItems, error) {
 	var s ownPaySearch
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -90,7 +89,7 @@ func (db *DB) queueMarked(v *companyView, run payroll.Run, list *payroll.Marked)
 	db.queueItems(v, run, marked(attendance.MarkOtherSiteRules), &list.OtherSiteRules)
 }
 
-// OpenPoints implements store.Store.
+// OpenPoints reads in one round trip what needs attention in a run. Only a company with sites can have marked days.
 func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (open payroll.OpenPoints, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		open = payroll.OpenPoints{}
@@ -108,7 +107,8 @@ func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.
 	return open, err
 }
 
-// PayProfile implements store.Store.
+// PayProfile returns the company's profile. In the same round trip it reads the rules and PeriodsSince into the request's
+// memo.
 func (db *DB) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, err error) {
 	fresh := board.Look{Fresh: true}
 	var rules agedRules
@@ -122,9 +122,9 @@ func (db *DB) PayProfile(ctx context.Context, home, company string, since attend
 		return nil
 	})
 	if err == nil {
-		store.Memoize(ctx, rulesKey{company, fresh}, rules)
-		store.Memoize(ctx, periodsKey(company), periods)
-		store.Memoize(ctx, latestRestoreKey{}, restored)
+		memoize(ctx, rulesKey{company, fresh}, rules)
+		memoize(ctx, periodsKey(company), periods)
+		memoize(ctx, latestRestoreKey{}, restored)
 	}
 	return profile, err
 }

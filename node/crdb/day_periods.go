@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -110,7 +109,11 @@ func (v *companyView) queueLaterPeriods(since attendance.Date, periods *laterPer
 	v.queueDeletion(&periods.deletion)
 }
 
-// PeriodsSince implements store.Store.
+// PeriodsSince returns, in the order of their dates, at least the periods that a reader of the dates from since on needs:
+//
+//   - those that end on or after that date;
+//   - the latest closed one before it, whose adjustments may be paid on those dates;
+//   - those with a name that a run on those dates could otherwise be given.
 func (db *DB) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error) {
 	periods, err := db.laterPeriods(ctx, string(home), company, since)
 	return slices.Clone(periods.list), err
@@ -124,10 +127,10 @@ func (db *DB) laterPeriods(ctx context.Context, home, company string, since atte
 		})
 		return periods, err
 	}
-	periods, err := store.Memoized(ctx, periodsKey(company), read)
+	periods, err := memoized(ctx, periodsKey(company), read)
 	if err == nil && periods.since > since {
 		if periods, err = read(); err == nil {
-			store.Memoize(ctx, periodsKey(company), periods)
+			memoize(ctx, periodsKey(company), periods)
 		}
 	}
 	return periods, err

@@ -67,7 +67,7 @@ func (v *companyView) writeSignOffs(list []change.Delta[change.SignOffKey, payro
 	return saveDocuments(v, list, func(k change.SignOffKey) (employee, name string) { return k.Employee, signOffName(k.From, k.To) })
 }
 
-// PeopleOfRun implements store.Store.
+// PeopleOfRun returns a page of the people of a span, ordered by id and without their days.
 func (db *DB) PeopleOfRun(ctx context.Context, home string, s board.Span) (people []board.Person, more bool, err error) {
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		people, more, err = db.people(ctx, v.last(), s)
@@ -101,7 +101,8 @@ func (db *DB) queueDaysOfRun(v *companyView, of change.RunPeople, sheetOf map[st
 	})
 }
 
-// RunSheets implements store.Store. It takes one round trip, and holds one day in memory at a time.
+// RunSheets returns the hours and sign-offs of some people, in the same order and without their names and teams. It takes
+// one round trip, and holds one day in memory at a time.
 func (db *DB) RunSheets(ctx context.Context, home, company string, of change.RunPeople) (sheets []payroll.RunSheet, err error) {
 	span := board.Span{From: of.Run.From, To: of.Run.To}
 	sheets = make([]payroll.RunSheet, len(of.Employees))

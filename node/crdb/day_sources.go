@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -133,7 +132,7 @@ const maxSourcesRead = 10_000
 
 // CompanyRules returns a company's settings and sources, which every response about its attendance needs.
 func (db *DB) CompanyRules(ctx context.Context, home, company string, look board.Look) (rules board.Company, age time.Duration, err error) {
-	found, err := store.Memoized(ctx, rulesKey{company, look}, func() (c agedRules, err error) {
+	found, err := memoized(ctx, rulesKey{company, look}, func() (c agedRules, err error) {
 		c.age, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
 			v.queueCompanyRules(&c.Company)
 			return nil
@@ -187,7 +186,7 @@ func scanSource(row pgx.CollectableRow) (board.Source, error) {
 
 // Member returns an employee of the roster, and false without one.
 func (db *DB) Member(ctx context.Context, home, company, employee string) (m board.Member, known bool, err error) {
-	list, err := store.Memoized(ctx, memberKey{company, employee}, func() ([]board.Member, error) {
+	list, err := memoized(ctx, memberKey{company, employee}, func() ([]board.Member, error) {
 		var w whereabouts
 		look := board.Look{Fresh: true}
 		var team *string

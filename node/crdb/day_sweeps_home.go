@@ -23,10 +23,10 @@ func (db *DB) ofListed() string {
 	return ` AS t WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = u.company_id` + db.dialect(` AND t.company_id = ANY ($2)`, ``)
 }
 
-// RuleCache implements store.Store.
+// RuleCache implements timesheet.Store.
 func (db *DB) RuleCache() *storedrules.Cache { return db.rules }
 
-// DueAtHome implements store.Store.
+// DueAtHome implements timesheet.Store.
 func (db *DB) DueAtHome(
 	ctx context.Context, home region.Name, at time.Time, after timesheet.Due, until time.Time, limit int,
 ) (list []timesheet.Due, last time.Time, err error) {
@@ -50,7 +50,7 @@ func (db *DB) DueAtHome(
 	return list, last, err
 }
 
-// WithPending implements store.Store.
+// WithPending implements timesheet.Store.
 func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		companies, err = queryStrings(ctx, q, `SELECT DISTINCT company_id FROM pending WHERE `+acrossHome+` AND added_at > $2`, string(home), since)
@@ -59,7 +59,7 @@ func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time
 	return companies, err
 }
 
-// DoneWithAll implements store.Store. It skips a company that is moving, whose rows in pending move with it and are
+// DoneWithAll implements timesheet.Store. It skips a company that is moving, whose rows in pending move with it and are
 // folded again at its new home.
 func (db *DB) DoneWithAll(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
 	employees := make(map[string][]string)
@@ -94,7 +94,7 @@ const smallCompanySQL = `SELECT employee_id, count(*) FROM (
 	UNION ALL (SELECT employee_id FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
 		AND work_date BETWEEN $3 AND $4 ORDER BY work_date LIMIT $6)) AS found GROUP BY 1`
 
-// SmallCompanies implements store.Store.
+// SmallCompanies implements timesheet.Store.
 func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []timesheet.Work, roster bool) (ids map[string][]string, err error) {
 	const mostRows = 5000 // a month of 30 people
 	if len(work) == 0 {
@@ -126,7 +126,7 @@ func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []times
 	return ids, nil
 }
 
-// LookAtAll implements store.Store.
+// LookAtAll implements timesheet.Store.
 func (db *DB) LookAtAll(ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions) (sheets []timesheet.Sheet, err error) {
 	if len(work) == 0 {
 		return nil, nil

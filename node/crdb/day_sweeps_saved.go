@@ -22,7 +22,7 @@ const saveSweepsSQL = `UPDATE timesheets SET swept = u.swept FROM unnest($2::tex
 	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id
 		AND timesheets.company_id = ANY ($2)`
 
-// SaveSweeps implements store.Store.
+// SaveSweeps implements timesheet.Store.
 func (db *DB) SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]timesheet.Sweep) error {
 	err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(sweeps)))
@@ -73,7 +73,7 @@ func (v *companyView) queuePosition() *refold.Position {
 // lateCommit allows for a change whose time precedes a sweep that could not see it yet, and for the error of a node's clock.
 const lateCommit = 2 * time.Minute
 
-// Sweeps implements store.Store. It may miss a change of the last seconds, which the table pending then reports.
+// Sweeps implements timesheet.Store. It may miss a change of the last seconds, which the table pending then reports.
 func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]timesheet.Sweep, err error) {
 	sql := `SELECT u.company_id, ` + db.sweptColumn() + `, coalesce((SELECT t.next_seq FROM timesheets` + db.ofListed() + `), 0),
 		coalesce((SELECT t.epoch FROM homes` + db.ofListed() + `), 0), ` + db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
@@ -116,7 +116,7 @@ func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) 
 const unfinishedRefoldsSQL = `SELECT swept FROM timesheets WHERE crdb_region = $1::text::crdb_internal_region
 	AND (strpos(swept, $2) = 0 OR strpos(swept, '"left":') > 0 OR strpos(swept, '"waiting":') > 0)`
 
-// RefoldProgress implements store.Store.
+// RefoldProgress adds up the stored positions of all companies of the homes. It may be some seconds old.
 func (db *DB) RefoldProgress(ctx context.Context, homes []region.Name) (sum refold.Progress, _ error) {
 	current := fmt.Sprintf(`"refold":{"fold":%d,`, attendance.FoldVersion)
 	for _, home := range homes {

@@ -15,7 +15,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// WaitingDays implements store.Store. A closed day keeps its marks, so an adjusted day is taken from its latest adjustment instead.
+// WaitingDays returns a page of the stored days that may have time which waits for approval. A short page is the last. A
+// closed day keeps its marks, so an adjusted day is taken from its latest adjustment instead.
 func (db *DB) WaitingDays(ctx context.Context, home string, q *inbox.Query) (list []inbox.Stored, err error) {
 	args := []any{max(q.From, q.After.Date).Time(), q.To.Time(), q.After.Date.Time(), q.After.Employee, q.Limit}
 	flagged := hasMark(attendance.MarkUnapprovedTime)
@@ -62,7 +63,8 @@ func scanWaitingDay(row pgx.CollectableRow) (s inbox.Stored, err error) {
 	return s, err
 }
 
-// DayFolds implements store.Store. Like ExplainDay it uses the reads pool, because people must not hold up the background folds.
+// DayFolds reads, in one snapshot, what is needed to fold some days. Like ExplainDay it uses the reads pool, because people
+// must not hold up the background folds.
 func (db *DB) DayFolds(ctx context.Context, home, company string, keys []timesheet.DayKey) (*inbox.Folds, error) {
 	var sheet timesheet.Sheet
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -141,7 +140,7 @@ func aMovingCompanyIsRestored(t *testing.T, s *testStore, company string) {
 
 func aRecreatedCompanyWaitsForTheRestore(t *testing.T, s *testStore, company string) {
 	operator := s.mustOpenForBackground(OperatorRole)
-	create := func(id string) store.Restore {
+	create := func(id string) Restore {
 		if _, err := operator.CreateCompanies(s.ctx, anOperator, []Company{{ID: id, Name: id, HomeRegion: "eu-west", TimeZone: "Asia/Shanghai"}}); err != nil {
 			t.Fatal(err)
 		}

@@ -106,7 +106,7 @@ func (db *DB) historySQL(q *history.Query) (sql string, args []any) {
 		listing(history.Summary) + historyFilter + `LIMIT ` + strconv.Itoa(history.MaxRows) + `)`, args
 }
 
-// History implements store.Store.
+// History returns a page of the audit log, and how stale the page may be.
 func (db *DB) History(ctx context.Context, home string, q *history.Query, look board.Look) (history.Page, time.Duration, error) {
 	var rows []locatedEntry
 	var owners []string

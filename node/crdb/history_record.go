@@ -41,8 +41,8 @@ func (v *companyView) record(ctx context.Context, by access.Actor, changes []his
 	return v.insertRecords(ctx, by, records)
 }
 
-// LogImport implements store.Store. It does not take the company's lock, for which an import would wait behind the folds
-// of its own punches.
+// LogImport adds punches that have been imported to the history. It does not take the company's lock, for which an import
+// would wait behind the folds of its own punches.
 func (db *DB) LogImport(ctx context.Context, by access.Actor, home string, imported history.Import) error {
 	records, err := imported.Records()
 	if err != nil {

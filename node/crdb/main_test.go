@@ -16,7 +16,6 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -92,7 +91,7 @@ func mustOpen(tb testing.TB, server *cluster.Database, url string) *testStore {
 		tb.Fatal(err)
 	}
 	tb.Cleanup(db.Close)
-	db.upgrade.Store(&store.Upgrade{Format: compactFormat}) // as CheckSchema finds a new database
+	db.upgrade.Store(&Upgrade{Format: compactFormat}) // as CheckSchema finds a new database
 	admin, err := pgx.Connect(ctx, server.URLOf(mustParse(tb, url).Database, "us-east"))
 	if err != nil {
 		tb.Fatal(err)

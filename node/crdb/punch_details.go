@@ -17,7 +17,8 @@ const punchDetailsSQL = `SELECT p.employee_id, p.punch_id, p.kind, p.punched_at,
 // detailedEmployees is how many employees share a statement, which looks each of them up on the days of all of them.
 const detailedEmployees = 50
 
-// PunchDetails implements store.Store.
+// PunchDetails returns at least the punches whose ids are of the given days of each employee, with their sources and jobs
+// and in no order. It returns TooLarge if it finds more than limit.
 func (db *DB) PunchDetails(ctx context.Context, home, company string, days map[string][]attendance.Date, limit int) (list []punch.Request, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		list = nil

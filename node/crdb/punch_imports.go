@@ -7,10 +7,10 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -44,8 +44,21 @@ func scanImport(company string, row pgx.CollectableRow) (*undo.Record, error) {
 	return r, decodeRule(document, "employee_documents", company, r)
 }
 
-// Imports implements store.Store. It holds only one whole record in memory at a time if the query shortens them.
-func (db *DB) Imports(ctx context.Context, home string, q store.ImportQuery) (list []*undo.Record, err error) {
+// ImportQuery asks for a page of the records of imports that have punches in a range of dates, ordered by employee and import.
+type ImportQuery struct {
+	Company                    string
+	From, To                   attendance.Date
+	AfterEmployee, AfterImport string
+	// Near shortens each record to the query's dates.
+	Near bool
+	// MaxIDs ends the page once its records have this many ids.
+	MaxIDs int
+	Limit  int
+}
+
+// Imports returns a page of the records of imports. It holds only one whole record in memory at a time if the query shortens
+// them.
+func (db *DB) Imports(ctx context.Context, home string, q ImportQuery) (list []*undo.Record, err error) {
 	sql := `SELECT t.employee_id, ` + ruleText("t") + importsFrom + ` AND ` + importMember("date") + ` >= $4::text
 		AND ` + importMember("from") + ` <= $5::text AND (t.employee_id, t.name) > ($6::text, $7::text) ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
@@ -69,7 +82,7 @@ func (db *DB) Imports(ctx context.Context, home string, q store.ImportQuery) (li
 	return slices.DeleteFunc(list, func(r *undo.Record) bool { return r == nil }), err
 }
 
-// ImportsOf implements store.Store.
+// ImportsOf returns the records that some imports have for some employees.
 func (db *DB) ImportsOf(ctx context.Context, home, company string, employees, imports []string) (list []*undo.Record, err error) {
 	names := make([]string, len(imports))
 	for i, id := range imports {
@@ -97,7 +110,8 @@ const restingSQL = `SELECT h.moving_from IS NULL FROM homes AS h
 	WHERE h.crdb_region = $1::text::crdb_internal_region AND h.company_id = $2
 FOR SHARE OF h`
 
-// SaveImports implements store.Store. Like the punches that follow, it does not take the company's lock.
+// SaveImports stores the records in put, and deletes those in gone. Like the punches that follow, it does not take the
+// company's lock.
 func (db *DB) SaveImports(ctx context.Context, home, company string, put, gone []*undo.Record) error {
 	var list []change.Delta[*undo.Record, undo.Record]
 	for _, r := range put {

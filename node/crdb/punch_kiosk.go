@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -21,10 +20,16 @@ var kioskFactsSQL = `SELECT e.employee_id, coalesce(e.zone, ''), coalesce(e.post
 		WHERE HERE(e) AND e.employee_id BETWEEN $4 AND $5 AND (e.zone <> '' OR e.postings <> '')
 	UNION ALL SELECT '', '', ` + ruleText("t") + ` FROM company_documents AS t WHERE HERE(t) AND t.name = $6`
 
-// KioskFacts implements store.Store.
-func (db *DB) KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (f store.KioskFacts, err error) {
+// KioskFacts has people's own time zones and their postings by employee id, and the names of devices by source.
+type KioskFacts struct {
+	Zones, Devices map[string]string
+	Postings       map[string][]attendance.Posting
+}
+
+// KioskFacts reads what a kiosk shows besides the roster, for the people whose ids are between first and last.
+func (db *DB) KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (f KioskFacts, err error) {
 	_, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
-		f = store.KioskFacts{Zones: make(map[string]string), Postings: make(map[string][]attendance.Posting)}
+		f = KioskFacts{Zones: make(map[string]string), Postings: make(map[string][]attendance.Posting)}
 		var id, zone, text string
 		forEach(v.queue(kioskFactsSQL, first, last, sourceNamesDocument), []any{&id, &zone, &text}, func() (err error) {
 			if id == "" {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -17,9 +16,19 @@ const placeOfPunchSQL = `SELECT p.punched_at, coalesce(p.sender_subject, ''), co
 		(SELECT l.place FROM punch_places AS l WHERE HERE(l) AND l.employee_id = $4 AND l.day = $5 AND l.punch_id = $6), '')
 	FROM punches AS p WHERE HERE(p) AND p.day = $5 AND p.employee_id = $4 AND p.punch_id = $6`
 
-// AddPlace implements store.Store. It takes the company's lock, so that of two places for one punch the first stays, and
-// so that no row is added while the company moves.
-func (db *DB) AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (r store.Placed, err error) {
+// Placed is the result of AddPlace: the place that the punch has afterwards. Home and PunchedAt are set only if New is
+// true, which means that this call has stored the place.
+type Placed struct {
+	Place     punch.Place
+	New       bool
+	Home      region.Name
+	PunchedAt time.Time
+}
+
+// AddPlace stores where a punch was made, and queues its dates to be folded again. subject must be the sender of the punch.
+// A punch that already has a place keeps it. It takes the company's lock, so that of two places for one punch the first
+// stays, and so that no row is added while the company moves.
+func (db *DB) AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (r Placed, err error) {
 	type stored struct {
 		At             time.Time
 		Subject, Place string
@@ -36,10 +45,10 @@ func (db *DB) AddPlace(ctx context.Context, key punch.Key, subject string, place
 			return err
 		}
 		if found[0].Place != "" {
-			r = store.Placed{Place: punch.ParsePlace(found[0].Place)}
+			r = Placed{Place: punch.ParsePlace(found[0].Place)}
 			return nil
 		}
-		r = store.Placed{Place: place, New: true, Home: region.Name(v.home), PunchedAt: found[0].At}
+		r = Placed{Place: place, New: true, Home: region.Name(v.home), PunchedAt: found[0].At}
 		v.tx.Queue(`INSERT INTO punch_places (crdb_region, company_id, employee_id, day, punch_id, place, made_at)
 			VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5, $6, statement_timestamp())`,
 			v.home, v.company, key.Employee, key.ID.Day(), [16]byte(key.ID), place.String())

@@ -12,7 +12,6 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
@@ -56,7 +55,7 @@ func (db *DB) readCompany(ctx context.Context, home, company string, look board.
 		return 0, unreadable(err)
 	}
 	if look.Fresh {
-		store.Memoize(ctx, homeKey(company), region.Name(home))
+		memoize(ctx, homeKey(company), region.Name(home))
 	}
 	return age + lag, nil
 }

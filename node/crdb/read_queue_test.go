@@ -12,7 +12,6 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -108,7 +107,7 @@ func TestAnAttemptThatGetsRepliesIsNotAbandoned(t *testing.T) {
 
 func TestARequestReadsItsOwnWritesAndFollowsAMove(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		ctx, company := store.WithMemo(s.ctx), s.company("us-east")
+		ctx, company := WithMemo(s.ctx), s.company("us-east")
 		for _, want := range []bool{false, true} {
 			if _, known, err := s.Member(ctx, "us-east", company, "anna"); err != nil || known != want {
 				t.Fatalf("known is %t, want %t: %v", known, want, err)

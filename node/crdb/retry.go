@@ -11,7 +11,6 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
@@ -35,7 +34,7 @@ const (
 func (db *DB) transaction(ctx context.Context, l lane, do func(context.Context, pgx.Tx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, transactionTimeout)
 	defer cancel()
-	defer store.ForgetMemo(ctx)
+	defer forgetMemo(ctx)
 	do = unlessCommitted(do)
 	for {
 		err := db.inLane(ctx, l, db.transactions, func() error { return db.attemptTransaction(ctx, l, do) })
@@ -61,7 +60,7 @@ func (db *DB) attemptTransaction(ctx context.Context, l lane, do func(context.Co
 		g := db.gateways.Pick(n)
 		p := l.pool(g)
 		reason, err := db.gateways.TryPatiently(ctx, g, p, p.Attempt, func(ctx context.Context) error {
-			return db.executeTx(ctx, p.Pool, func(tx pgx.Tx) error { return do(store.WithMemo(ctx), tx) })
+			return db.executeTx(ctx, p.Pool, func(tx pgx.Tx) error { return do(WithMemo(ctx), tx) })
 		})
 		if _, refused := errors.AsType[*punch.Error](err); err == nil || refused || fairshare.IsLocked(err) {
 			return err

@@ -52,7 +52,7 @@ type bankAccount struct {
 	subtotal *bank.Subtotal // nil unless it holds
 }
 
-// BankAccounts implements store.Store.
+// BankAccounts returns a page of accounts of banked overtime. It is empty if the company has no bank.
 func (db *DB) BankAccounts(ctx context.Context, home string, q bank.Query) ([]*bank.Account, error) {
 	var r *bankRead
 	_, err := db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {

@@ -20,7 +20,7 @@ import (
 // This file writes the two records that banked overtime has: what a closed run has paid out, and what retention has carried
 // forward.
 
-// BankPayouts implements store.Store.
+// BankPayouts returns what the query's dates pay out of all its accounts until today, by employee.
 func (db *DB) BankPayouts(ctx context.Context, home string, q bank.Query) (map[string][]bank.Payout, error) {
 	all := make(map[string][]bank.Payout)
 	q.OnlyPayouts = true

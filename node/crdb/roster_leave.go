@@ -129,7 +129,7 @@ func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRe
 	return accounts, nil
 }
 
-// LeaveDays implements store.Store.
+// LeaveDays returns the working days that each stretch covers.
 func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
 	spans := make([]timesheet.Span, len(list))
 	for i, s := range list {

@@ -47,8 +47,10 @@ type ledgerRead struct {
 	records string // the versions of the records before yearStart
 }
 
-// LeaveLedger implements store.Store. What must be read depends on the rules and on the subtotal, so it first guesses that
-// the calendar year is enough, and reads again until it has all that the account turns out to need.
+// LeaveLedger reads all that the balances of the span's employee depend on, for the leave year that contains s.To. A stored
+// subtotal may stand in for the years before the current one, so the account is not fit for edits of those years. What must
+// be read depends on the rules and on the subtotal, so it first guesses that the calendar year is enough, and reads again
+// until it has all that the account turns out to need.
 func (db *DB) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
 	r := &ledgerRead{leaveRead: leaveRead{Span: calendarYear(s.Employee, s.To)}, yearStart: leave.NewYear(today.Time().Year())}
 	for {

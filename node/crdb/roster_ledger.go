@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -67,8 +66,15 @@ func (v *companyView) queueKeptFrom(date *attendance.Date) {
 	each(v.queue(`SELECT e.kept_from FROM erasures AS e WHERE HERE(e) AND e.employee_id = ''`), pgx.RowTo[time.Time], func(t *time.Time) { *date = dateOf(*t) })
 }
 
-// Payouts implements store.Store.
-func (db *DB) Payouts(ctx context.Context, home string, q store.PayoutQuery) (list []ledger.Listed, err error) {
+// PayoutQuery selects payouts in the order of their employees and ids.
+type PayoutQuery struct {
+	board.Span
+	AfterEmployee, AfterID string
+	Limit                  int
+}
+
+// Payouts leaves out banked overtime, whose payouts depend on the hours that they use.
+func (db *DB) Payouts(ctx context.Context, home string, q PayoutQuery) (list []ledger.Listed, err error) {
 	args := []any{q.From.Time(), q.To.Time(), q.AfterEmployee, entryPrefix + q.AfterID, q.Limit}
 	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
 		WHERE HERE(t) AND ` + isEntry + ` AND ` + entryJSON + `->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
@@ -81,8 +87,9 @@ func (db *DB) Payouts(ctx context.Context, home string, q store.PayoutQuery) (li
 	return list, err
 }
 
-// LeaveLedgers implements store.Store. How much must be read depends on the rules, so it reads a second time if they have
-// carry-over, accrual by hours worked, or a year that does not start in January.
+// LeaveLedgers is LeaveLedger for several people and without subtotals. It returns their accounts in the same order. How
+// much must be read depends on the rules, so it reads a second time if they have carry-over, accrual by hours worked, or a
+// year that does not start in January.
 func (db *DB) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error) {
 	reads := make([]leaveRead, len(q.Employees))
 	for i, employee := range q.Employees {
@@ -133,7 +140,7 @@ func (r leaveRead) covers(needed leaveRead) bool {
 	return r.From <= needed.From && needed.To <= r.To && (r.worked || !needed.worked)
 }
 
-// InLieu implements store.Store.
+// InLieu returns the flexitime of the scope's employee, with the time off that is booked or requested against it.
 func (db *DB) InLieu(ctx context.Context, home string, s board.Scope, today attendance.Date) (hours *leave.InLieu, err error) {
 	var read *flexitimeRead
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {

@@ -131,7 +131,7 @@ func (db *DB) UsedKinds(ctx context.Context, company string) (kinds []string, er
 	return kinds, err
 }
 
-// WithLastDay implements store.Store.
+// WithLastDay returns the employees whose latest employment has an end.
 func (db *DB) WithLastDay(ctx context.Context, company string) (ids []string, err error) {
 	err = db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 		into(&ids, pgx.RowTo[string], v.queue(`SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.active_to IS NOT NULL`))

@@ -19,7 +19,7 @@ func (db *DB) Rota(ctx context.Context, home string, s board.Span, look board.Lo
 	return db.rotaPage(ctx, home, s, look, false)
 }
 
-// RotaPlan implements store.Store.
+// RotaPlan is like Rota, but also reads each member's drafts and limits.
 func (db *DB) RotaPlan(ctx context.Context, home string, s board.Span, look board.Look) (rota.Page, time.Duration, error) {
 	return db.rotaPage(ctx, home, s, look, true)
 }

@@ -60,7 +60,8 @@ func withPeopleOfOffers(people []board.Person, offers []rota.OpenOffer) []board.
 	return people
 }
 
-// Offers implements store.Store.
+// Offers reads the offers from a date on, lets choose select among them, and then reads the people whom the selected offers
+// concern.
 func (db *DB) Offers(
 	ctx context.Context, home, company string, from attendance.Date, choose func(*rota.Offers) []rota.OpenOffer,
 ) (m *rota.Offers, offers []rota.OpenOffer, err error) {
@@ -72,7 +73,7 @@ func (db *DB) Offers(
 	return m, offers, err
 }
 
-// OwnRota implements store.Store.
+// OwnRota is like Offers for the offers that are open to one employee. It also reads her news and her colleagues.
 func (db *DB) OwnRota(
 	ctx context.Context, home string, s board.Scope, from attendance.Date, now time.Time,
 ) (m *rota.Offers, offers []rota.OpenOffer, err error) {

@@ -19,7 +19,8 @@ import (
 // wageOptionsColumn is the company's options, or empty.
 const wageOptionsColumn = `coalesce((SELECT w.document FROM company_documents AS w WHERE HERE(w) AND w.name = '` + wages.Document + `'), '')`
 
-// ProfileAndWages implements store.Store.
+// ProfileAndWages is like Profile, but also reads the setup of wages. That takes no further statement in a company that has
+// never had a rate.
 func (db *DB) ProfileAndWages(ctx context.Context, home, company string, look board.Look) (p settings.Profile, setup wages.Setup, err error) {
 	var options string
 	_, err = db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
@@ -51,7 +52,7 @@ func (db *DB) setupWith(ctx context.Context, home, company, options string) (set
 	return setup, err
 }
 
-// WageSetup implements store.Store.
+// WageSetup reads only that setup, as it is now.
 func (db *DB) WageSetup(ctx context.Context, home, company string) (wages.Setup, error) {
 	var options string
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
@@ -64,7 +65,7 @@ func (db *DB) WageSetup(ctx context.Context, home, company string) (wages.Setup,
 	return db.setupWith(ctx, home, company, options)
 }
 
-// WageCurrency implements store.Store.
+// WageCurrency returns the currency in which the company's rates are, or in which its first rate would be.
 func (db *DB) WageCurrency(ctx context.Context, company string) (currency string, err error) {
 	err = db.withHome(ctx, company, func(home region.Name) error {
 		profile, setup, err := db.ProfileAndWages(ctx, string(home), company, board.Look{Fresh: true})
@@ -74,7 +75,7 @@ func (db *DB) WageCurrency(ctx context.Context, company string) (currency string
 	return currency, err
 }
 
-// WageRates implements store.Store.
+// WageRates reads some people's rates as they are now, by employee.
 func (db *DB) WageRates(ctx context.Context, home, company string, employees []string) (rates map[string]wages.Rates, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		rates = documentsOf[wages.Rates](v, wages.Document, employees)
@@ -83,7 +84,7 @@ func (db *DB) WageRates(ctx context.Context, home, company string, employees []s
 	return rates, err
 }
 
-// WageHistory implements store.Store.
+// WageHistory returns the changes of a person's rates.
 func (db *DB) WageHistory(ctx context.Context, home, company, employee string) (history []wages.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queueEmployeeDocument(employee, wages.HistoryDocument, &history)
@@ -92,7 +93,7 @@ func (db *DB) WageHistory(ctx context.Context, home, company, employee string) (
 	return history, err
 }
 
-// PlansAndRates implements store.Store.
+// PlansAndRates reads the plans of some people, in their order and with their drafts, and their rates.
 func (db *DB) PlansAndRates(
 	ctx context.Context, home, company string, people []board.Person, from, to attendance.Date,
 ) (page rota.Page, rates map[string]wages.Rates, err error) {

@@ -10,7 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// OwnZones implements store.Store.
+// OwnZones returns today's time zone, by employee id, of each person who has a zone of her own or whose site has one. It
+// covers the ids between first and last.
 func (db *DB) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (map[string]string, error) {
 	people, err := db.whereabouts(ctx, home, company, look, ` AND e.employee_id BETWEEN $4 AND $5`, first, last)
 	l := db.locator(ctx, home, company, look)
@@ -24,7 +25,7 @@ func (db *DB) OwnZones(ctx context.Context, home, company, first, last string, l
 	return zones, cmp.Or(err, l.err)
 }
 
-// ZonesOn implements store.Store.
+// ZonesOn is like OwnZones for the whole company, and returns each person's zones on the two dates from and to.
 func (db *DB) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {
 	look := board.Look{Fresh: true}
 	people, err := db.whereabouts(ctx, home, company, look, ``)
@@ -54,7 +55,7 @@ func (db *DB) whereabouts(ctx context.Context, home, company string, look board.
 	return all, err
 }
 
-// Holdings implements store.Store.
+// Holdings returns who has held each of the company's badges.
 func (db *DB) Holdings(ctx context.Context, home, company string) (all map[string][]timesheet.Holding, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		all = make(map[string][]timesheet.Holding)

@@ -9,7 +9,6 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
 
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
@@ -48,27 +47,27 @@ func (p plain) ScanText(stored pgtype.Text) error {
 	return compact.Expand(p.document)
 }
 
-func decodeUpgrade(value string) (u store.Upgrade, err error) {
+func decodeUpgrade(value string) (u Upgrade, err error) {
 	if value == "" {
 		return u, nil
 	}
 	if err := json.Unmarshal([]byte(value), &u); err != nil {
-		return store.Upgrade{}, fmt.Errorf("the row %q of the table controls: %w", upgradeControl, err)
+		return Upgrade{}, fmt.Errorf("the row %q of the table controls: %w", upgradeControl, err)
 	}
 	return u, nil
 }
 
-func readUpgrade(ctx context.Context, q querier) (store.Upgrade, error) {
+func readUpgrade(ctx context.Context, q querier) (Upgrade, error) {
 	values, err := queryStrings(ctx, q, `SELECT value FROM controls WHERE name = $1`, upgradeControl)
 	if err != nil || len(values) == 0 {
-		return store.Upgrade{}, err
+		return Upgrade{}, err
 	}
 	return decodeUpgrade(values[0])
 }
 
 // checkFormat notes which form to write, and refuses a database with forms that this release cannot read.
 func (db *DB) checkFormat(ctx context.Context) error {
-	var u store.Upgrade
+	var u Upgrade
 	if err := db.query(ctx, startLane, func(ctx context.Context, pool *pool) (err error) {
 		u, err = readUpgrade(ctx, pool)
 		return err
@@ -83,8 +82,16 @@ func (db *DB) checkFormat(ctx context.Context) error {
 	return nil
 }
 
-// Upgrade implements store.Store.
-func (db *DB) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
+// Upgrade says whether a database's upgrade has been finalized, and so which storage formats nodes may write.
+type Upgrade struct {
+	FinalizedAt time.Time `json:"finalized_at"` // zero while all rows are JSON
+	Format      int       `json:"format"`       // 0 is JSON, and 1 is the format of package compact
+	// JSONChanges keeps the rows of the table "changes" in JSON, for programs that read it directly, as changefeeds do.
+	JSONChanges bool `json:"json_changes"`
+}
+
+// Upgrade returns the state of the database's upgrade.
+func (db *DB) Upgrade(ctx context.Context) (u Upgrade, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		u, err = readUpgrade(ctx, pool)
 		return err
@@ -92,7 +99,8 @@ func (db *DB) Upgrade(ctx context.Context) (u store.Upgrade, err error) {
 	return u, err
 }
 
-// OlderConnections implements store.Store. CockroachDB hides other accounts' sessions from the migrator.
+// OlderConnections counts the connections of releases that cannot read the compact form. Only PostgreSQL shows them.
+// CockroachDB hides other accounts' sessions from the migrator.
 func (db *DB) OlderConnections(ctx context.Context) (n int, known bool, err error) {
 	if db.Engine != PostgreSQL {
 		return 0, false, nil
@@ -104,7 +112,7 @@ func (db *DB) OlderConnections(ctx context.Context) (n int, known bool, err erro
 	return n, true, err
 }
 
-// Finalize implements store.Store.
+// Finalize allows the compact form, which cannot be undone. Calling it again can only change jsonChanges.
 func (db *DB) Finalize(ctx context.Context, jsonChanges bool) error {
 	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error { return finalize(ctx, tx, jsonChanges) })
 }

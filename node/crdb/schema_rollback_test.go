@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -53,7 +52,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 		c, settings := s.ruledOffice(today)
 		span := board.Span{Scope: board.Scope{Company: c.Company, Employee: "anna"}, From: today, To: today}
 		span.Limit = 9
-		visit := store.VisitQuery{Company: c.Company, Employee: "anna", Now: time.Now(), Look: fresh}
+		visit := VisitQuery{Company: c.Company, Employee: "anna", Now: time.Now(), Look: fresh}
 		page := func(kind roster.Kind) error {
 			return errorOfLook(s.RosterPage(s.ctx, home, roster.Query{Company: c.Company, Kind: kind, Limit: 9}, fresh))
 		}
@@ -82,7 +81,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 				return errorOf(s.FlexitimeBalances(s.ctx, home, ledger.FlexitimeQuery{Company: c.Company, Date: today, Limit: 1}))
 			}},
 			{"payouts", "employee_documents", func() error {
-				return errorOf(s.DB.Payouts(s.ctx, home, store.PayoutQuery{Span: span, Limit: 9}))
+				return errorOf(s.DB.Payouts(s.ctx, home, PayoutQuery{Span: span, Limit: 9}))
 			}},
 		}
 		for table := range strings.FieldsSeq(rules + " " + documents) {

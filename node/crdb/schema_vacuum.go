@@ -91,7 +91,7 @@ func (t *sampledTable) sample(ctx context.Context, pool *pool) error {
 		WHERE t.tableoid = quote_ident($2)::regclass`, percent, t.Name).Scan(&t.Width)
 }
 
-// TableStatistics implements store.Store.
+// TableStatistics works only on PostgreSQL.
 func (db *DB) TableStatistics(ctx context.Context) (bloat.Statistics, error) {
 	return db.tableStatistics(ctx, bloat.Table.NeedsWidth)
 }

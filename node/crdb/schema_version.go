@@ -37,7 +37,7 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 	return db.checkFormat(ctx)
 }
 
-// SchemaIsNewer implements store.Store.
+// SchemaIsNewer reports whether a later release has migrated the database.
 func (db *DB) SchemaIsNewer(ctx context.Context) (bool, error) {
 	known, err := SchemaVersion(db.Engine)
 	if err != nil {

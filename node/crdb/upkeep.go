@@ -9,7 +9,6 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -17,8 +16,18 @@ import (
 const upkeepSQL = `SELECT coalesce((SELECT value FROM controls WHERE name = 'last backup'), ''),
 	coalesce((SELECT value FROM controls WHERE name = 'last backup copy'), ''), current_setting('cluster_name')`
 
-// Upkeep implements store.Store.
-func (db *DB) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
+// Upkeep is what a node's database account can find out about the backups and the server of a PostgreSQL database.
+type Upkeep struct {
+	// Backup and BackupCopy are the times that backup-postgres has recorded, in RFC 3339, or "never". Each is empty if
+	// there is no such record.
+	Backup, BackupCopy string
+	// LocalCluster is the server's cluster_name if the node reaches the server by a Unix socket, and otherwise empty. A
+	// loopback address does not prove that the server is local, because it may lead to a tunnel or a container.
+	LocalCluster string
+}
+
+// Upkeep returns the zero value on CockroachDB, which has its own metrics.
+func (db *DB) Upkeep(ctx context.Context) (u Upkeep, err error) {
 	if db.Engine != PostgreSQL {
 		return u, nil
 	}
@@ -26,7 +35,7 @@ func (db *DB) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
 		return pool.QueryRow(ctx, upkeepSQL).Scan(&u.Backup, &u.BackupCopy, &u.LocalCluster)
 	})
 	if err != nil {
-		return store.Upkeep{}, fmt.Errorf("read the time of the last backup: %w", err)
+		return Upkeep{}, fmt.Errorf("read the time of the last backup: %w", err)
 	}
 	if all := db.gateways.All; len(all) > 1 || !strings.HasPrefix(all[0].ConnConfig(ctx).Host, "/") {
 		u.LocalCluster = ""
@@ -34,10 +43,10 @@ func (db *DB) Upkeep(ctx context.Context) (u store.Upkeep, err error) {
 	return u, nil
 }
 
-// ProbeDisk implements store.Store. A small write proves nothing about the disk: PostgreSQL reuses room in pages and
-// in its log, so an update still commits when new punches no longer fit. No function tells an ordinary account the free
-// space either. The probe therefore makes a result too large for work_mem, which PostgreSQL spills to a temporary file
-// in its data directory and deletes at once.
+// ProbeDisk fails if PostgreSQL's disk is full. It leaves nothing behind, and does nothing on CockroachDB. A small write
+// proves nothing about the disk: PostgreSQL reuses room in pages and in its log, so an update still commits when new punches
+// no longer fit. No function tells an ordinary account the free space either. The probe therefore makes a result too large
+// for work_mem, which PostgreSQL spills to a temporary file in its data directory and deletes at once.
 func (db *DB) ProbeDisk(ctx context.Context) error {
 	if db.Engine != PostgreSQL {
 		return nil
@@ -69,7 +78,7 @@ var errNoTemporaryFiles = punch.Errorf(punch.Unavailable, "temp_file_limit forbi
 // waits for a lock that is held from far away.
 const probeControl = "write probe "
 
-// ProbeWrite implements store.Store.
+// ProbeWrite calls ProbeDisk, and then commits a dummy row to prove that the database accepts writes.
 func (db *DB) ProbeWrite(ctx context.Context) error {
 	if err := db.ProbeDisk(ctx); err != nil {
 		return err

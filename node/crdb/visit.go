@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
@@ -39,14 +38,14 @@ func recentPunches(now time.Time) punch.Query {
 func punchesOfVisit(now time.Time, hasOlder bool) punch.Query {
 	span := recentPunches(now)
 	if hasOlder {
-		span.From = now.Add(-store.NewestPunches)
+		span.From = now.Add(-NewestPunches)
 	}
 	return span
 }
 
 // ownVisit is one visit with the rows that were read for it.
 type ownVisit struct {
-	store.VisitQuery
+	VisitQuery
 	rows    *visitRows
 	company *visitCompany
 	person  *visitPerson
@@ -55,10 +54,10 @@ type ownVisit struct {
 	postings []attendance.Posting
 }
 
-// Visit implements store.Store. The phone sends the versions of the parts that it has, and gets only those that have
-// changed. A version is a digest of the rows behind its part, so it changes whichever code wrote them, at the price of
-// reading those rows on every visit.
-func (db *DB) Visit(ctx context.Context, home string, q store.VisitQuery) (*store.Visit, error) {
+// Visit reads what an employee's phone shows when it opens. The phone sends the versions of the parts that it has, and gets
+// only those that have changed. A version is a digest of the rows behind its part, so it changes whichever code wrote them,
+// at the price of reading those rows on every visit.
+func (db *DB) Visit(ctx context.Context, home string, q VisitQuery) (*Visit, error) {
 	rows, err := db.readVisit(fairshare.For(ctx, q.Company), home, q)
 	if err != nil {
 		return nil, err
@@ -67,7 +66,7 @@ func (db *DB) Visit(ctx context.Context, home string, q store.VisitQuery) (*stor
 }
 
 // visitFrom makes a visit from its rows. Documents are parsed here, so that a bad one fails no other visit of the batch.
-func (db *DB) visitFrom(rows *visitRows, q store.VisitQuery) (_ *store.Visit, err error) {
+func (db *DB) visitFrom(rows *visitRows, q VisitQuery) (_ *Visit, err error) {
 	r := &ownVisit{VisitQuery: q, rows: rows, company: rows.companies[q.Company], person: rows.people[employeeKey{q.Company, q.Employee}]}
 	if r.company.unreadable != nil {
 		return nil, r.company.unreadable
@@ -93,13 +92,13 @@ func (db *DB) rulesOfVisit(id string, c *visitCompany) (storedrules.Compiled, er
 	return db.rules.Put(id, c.version.String(), set)
 }
 
-func (r *ownVisit) compose(finalized bool) (v *store.Visit, err error) {
+func (r *ownVisit) compose(finalized bool) (v *Visit, err error) {
 	p := r.person
 	profile := r.company.profile
-	v = &store.Visit{
+	v = &Visit{
 		Company: board.Company{Settings: r.rules.Settings, Sources: r.sources()}, CompanyName: profile.Name, Name: p.name,
 		Staying: p.rostered && p.to.IsZero() && p.gaps == "", Flexitime: p.flexitime, Rota: profile.Rota["drafts"] || profile.Rota["sharing"],
-		Versions: store.Versions{}, Latest: r.latest(),
+		Versions: Versions{}, Latest: r.latest(),
 	}
 
 	settings := r.atOwnSite(v, dateOf(r.Now.UTC()))
@@ -149,7 +148,7 @@ func sortedBy[T any](list []T, compare func(a, b T) int) []T {
 	return list
 }
 
-func (r *ownVisit) addDays(v *store.Visit) error {
+func (r *ownVisit) addDays(v *Visit) error {
 	changed := make([]visitDay, 0, visitDays)
 	for _, day := range r.person.days {
 		if inWeekUntil(v.Today, day.date) && v.Versions.Update(r.Have, day.date.String(), shortDigest([]byte(day.document))) {
@@ -159,7 +158,7 @@ func (r *ownVisit) addDays(v *store.Visit) error {
 	slices.SortFunc(changed, func(a, b visitDay) int { return cmp.Compare(a.date, b.date) })
 
 	// A day is large, so each is decoded in its final place.
-	v.Days = make([]store.VisitDay, len(changed))
+	v.Days = make([]VisitDay, len(changed))
 	for i, day := range changed {
 		v.Days[i].Revision = day.revision
 		if err := decodeDay(&v.Days[i].Day, day.document); err != nil {
@@ -174,7 +173,7 @@ func (r *ownVisit) sources() []board.Source {
 	return list[:min(len(list), maxSourcesRead)]
 }
 
-func (r *ownVisit) requests(today attendance.Date) (list []store.VisitRequest) {
+func (r *ownVisit) requests(today attendance.Date) (list []VisitRequest) {
 	corrections := sortedBy(r.person.corrections, func(a, b visitCorrection) int {
 		return cmp.Or(a.madeAt.Compare(b.madeAt), cmp.Compare(a.ID, b.ID))
 	})

@@ -6,13 +6,12 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 )
 
 // visitBatcher lets concurrent visits share their statements.
-type visitBatcher = readbatch.Batcher[store.VisitQuery, *visitRows]
+type visitBatcher = readbatch.Batcher[VisitQuery, *visitRows]
 
 // visitLane says which visits may share a batch. Each home has its own, so that one that is down holds up no other.
 type visitLane struct {
@@ -26,7 +25,7 @@ var errCrowdedOut = errors.New("one company's rows may have crowded out those of
 func (db *DB) batcherOf(lane visitLane) *visitBatcher {
 	found, ok := db.visitBatchers.Load(lane)
 	if !ok {
-		found, _ = db.visitBatchers.LoadOrStore(lane, readbatch.New(func(ctx context.Context, visits []store.VisitQuery) (*visitRows, error) {
+		found, _ = db.visitBatchers.LoadOrStore(lane, readbatch.New(func(ctx context.Context, visits []VisitQuery) (*visitRows, error) {
 			rows, err := db.readVisits(ctx, []string{lane.home}, lane.look, visits)
 			if err == nil && rows.cutOff && len(rows.companies) > 1 {
 				return nil, errCrowdedOut
@@ -45,14 +44,14 @@ func (db *DB) closeVisitBatchers() {
 
 // readVisit returns rows that include all of the visit's. It reads again, alone, if the company turns out to be moving, or
 // if old rows do not have the company yet.
-func (db *DB) readVisit(ctx context.Context, home string, q store.VisitQuery) (*visitRows, error) {
+func (db *DB) readVisit(ctx context.Context, home string, q VisitQuery) (*visitRows, error) {
 	regions := []string{home}
 	batcher := db.batcherOf(visitLane{home, q.Look})
 	rows, err := batcher.Read(ctx, q)
 	if err == nil && rows.cutOff {
 		batcher.KeepApart(q.Company)
 	}
-	for ; err == nil; rows, err = db.readVisits(ctx, regions, q.Look, []store.VisitQuery{q}) {
+	for ; err == nil; rows, err = db.readVisits(ctx, regions, q.Look, []VisitQuery{q}) {
 		switch c := rows.companies[q.Company]; {
 		case !c.atHome && q.Look.Fresh:
 			return nil, notHome(0)

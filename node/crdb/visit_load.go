@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -33,7 +32,7 @@ type visitLoader struct {
 }
 
 // readVisits reads the rows of the visits from the regions, of which the first is their home.
-func (db *DB) readVisits(ctx context.Context, regions []string, look board.Look, visits []store.VisitQuery) (rows *visitRows, err error) {
+func (db *DB) readVisits(ctx context.Context, regions []string, look board.Look, visits []VisitQuery) (rows *visitRows, err error) {
 	_, err = db.readNearby(ctx, regions[0], look, func(ctx context.Context, pool *pool) error {
 		return db.snapshot(ctx, pool, look.Fresh, func(tx *dbconn.Tx) error {
 			l := &visitLoader{db: db, tx: tx, regions: regions}
@@ -45,7 +44,7 @@ func (db *DB) readVisits(ctx context.Context, regions []string, look board.Look,
 	return rows, err
 }
 
-func (l *visitLoader) prepare(visits []store.VisitQuery) {
+func (l *visitLoader) prepare(visits []VisitQuery) {
 	l.visitRows = visitRows{
 		companies: make(map[string]*visitCompany), people: make(map[employeeKey]*visitPerson, len(visits)),
 		punches: make(map[employeeKey][]attendance.Stamp), holdings: make(map[employeeKey][]timesheet.Holding),

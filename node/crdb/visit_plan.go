@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -22,14 +21,14 @@ const (
 // planDates returns the first and the last date of an employee's plan. The plan starts early enough to include last
 // night's shift in any zone. A hash of the employee staggers the days on which the dates advance, so that there is no
 // morning on which every phone needs a new plan.
-func planDates(q store.VisitQuery) (from, to attendance.Date) {
+func planDates(q VisitQuery) (from, to attendance.Date) {
 	today := dateOf(q.Now.UTC())
 	start := today - (today+attendance.Date(crc32.ChecksumIEEE([]byte(q.Company+q.Employee))%planStep))%planStep
 	return start - 2, start + planStep + planAhead
 }
 
 // plannedDates returns the dates of the shifts and absences on which an employee's plan depends.
-func plannedDates(q store.VisitQuery) daySpan {
+func plannedDates(q VisitQuery) daySpan {
 	reach := loadAll(nil)
 	from, to := planDates(q)
 	return daySpan{from - reach.back - change.ShiftReach, to + reach.forward + change.ShiftReach}
@@ -77,7 +76,7 @@ func (r *ownVisit) planVersion(in planInputs, to attendance.Date) string {
 	return shortDigest(text)
 }
 
-func (r *ownVisit) plan(in planInputs, from, to attendance.Date) (list []store.PlannedDay, err error) {
+func (r *ownVisit) plan(in planInputs, from, to attendance.Date) (list []PlannedDay, err error) {
 	p := r.person
 	t := attendance.Timeline{
 		Company: r.Company, Employee: r.Employee, From: from, To: to, Location: knownZone(p.zone), Rostered: p.rostered,
@@ -104,7 +103,7 @@ func (r *ownVisit) plan(in planInputs, from, to attendance.Date) (list []store.P
 		for work != nil && work.Standby {
 			work = work.Next
 		}
-		list = append(list, store.PlannedDay{Date: d.Date, Zone: d.Zone, Shifts: d.Shifts, Standby: d.Standby, Flexible: work != nil && work.Flexible})
+		list = append(list, PlannedDay{Date: d.Date, Zone: d.Zone, Shifts: d.Shifts, Standby: d.Standby, Flexible: work != nil && work.Flexible})
 	}
 	return list, nil
 }

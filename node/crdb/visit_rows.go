@@ -5,7 +5,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -89,7 +88,7 @@ type visitDay struct {
 }
 
 type visitCorrection struct {
-	store.VisitRequest
+	VisitRequest
 	id     attendance.ID
 	date   attendance.Date
 	madeAt time.Time

@@ -13,7 +13,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
@@ -25,7 +24,7 @@ import (
 type shownOnPhone struct {
 	Name, Zone    string
 	LatestPunches []attendance.Stamp
-	Requests      []store.VisitRequest
+	Requests      []VisitRequest
 	Outstanding   []any
 	Days          []dayOnPhone
 }
@@ -40,7 +39,7 @@ type visitResponse struct {
 	Company   struct{ Name, WeekStart string }
 	Versions  map[string]string
 	Plan      []dayOnPhone
-	Flexitime store.VisitBalance
+	Flexitime VisitBalance
 }
 
 func annaReads[T any](a *tripsAPI, path string) (result T) {
@@ -80,7 +79,7 @@ func (kept *visitResponse) compare(a *tripsAPI, after string) {
 	same("the company", kept.Company, annaReads[struct{ Name, WeekStart string }](a, "/v1/company?fresh=1"))
 	rota := annaReads[struct{ Employees []shownOnPhone }](a, "/v1/shifts?fresh=1&from="+kept.Plan[0].Date+"&to="+kept.Plan[len(kept.Plan)-1].Date)
 	same("the plan", kept.Plan, rota.Employees[0].Days)
-	for _, b := range annaReads[struct{ Employees []store.VisitBalance }](a, "/v1/flexitime?fresh=1").Employees {
+	for _, b := range annaReads[struct{ Employees []VisitBalance }](a, "/v1/flexitime?fresh=1").Employees {
 		same("the balance", []any{*kept.Flexitime.Seconds, kept.Flexitime.Unsettled}, []any{*b.Seconds, false})
 	}
 }
@@ -152,13 +151,13 @@ func TestVisitsShareTheirStatementsAndGetOnlyTheirOwnRows(t *testing.T) {
 		a.check(s.Writer("us-east").Write(s.ctx, []punch.Item{s.item(other, "us-east", "anna"), s.item(a.values["company"], "us-east", "100")})[0].Err)
 		s.exec(`INSERT INTO schedules (crdb_region, company_id, schedule, effective_from, document, changed_at, changed_by)
 			VALUES ('us-east', $1, 'bad', '2026-01-01', '{"unknown":1}', now(), '')`, other)
-		var queries []store.VisitQuery
+		var queries []VisitQuery
 		for _, company := range []string{a.values["company"], other} {
 			for _, employee := range []string{"anna", "mia", "anna", "100", "nobody"} {
-				queries = append(queries, store.VisitQuery{Company: company, Employee: employee, Now: time.Now(), Look: board.Look{Fresh: true}})
+				queries = append(queries, VisitQuery{Company: company, Employee: employee, Now: time.Now(), Look: board.Look{Fresh: true}})
 			}
 		}
-		read := func(queries ...store.VisitQuery) (*visitRows, int64) {
+		read := func(queries ...VisitQuery) (*visitRows, int64) {
 			a.counted.rules = storedrules.NewCache()
 			a.statements.Store(0)
 			rows, err := a.counted.readVisits(s.ctx, []string{"us-east"}, board.Look{Fresh: true}, queries)
@@ -198,7 +197,7 @@ func TestMadeUpSourcesCrowdNoCompanyOutOfABatch(t *testing.T) {
 		for i := range 40 { // enough that some of them share a batch
 			company, want := []string{faulty, quiet}[i%2], []int{mostVisitRows, 1}[i%2]
 			visits.Go(func() {
-				q := store.VisitQuery{Company: company, Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
+				q := VisitQuery{Company: company, Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
 				if v, err := s.DB.Visit(s.ctx, "us-east", q); err != nil {
 					t.Error(err)
 				} else if len(v.Sources) != want {
@@ -213,10 +212,10 @@ func TestMadeUpSourcesCrowdNoCompanyOutOfABatch(t *testing.T) {
 func TestAPhonesPlanNeverRunsOut(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		for _, zone := range []string{"Pacific/Kiritimati", "Pacific/Pago_Pago"} {
-			q := store.VisitQuery{Company: s.company("us-east"), Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
+			q := VisitQuery{Company: s.company("us-east"), Employee: "anna", Now: time.Now(), Look: board.Look{Fresh: true}}
 			s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, zone, changed_at)
 				VALUES ('us-east', $1, 'anna', 'Anna', $2, now())`, q.Company, zone)
-			var plan []store.PlannedDay
+			var plan []PlannedDay
 			sent := 0
 			for range 28*3 + 1 {
 				v, err := s.DB.Visit(s.ctx, "us-east", q)
@@ -251,11 +250,11 @@ func TestAVisitReadsOlderPunchesOnlyForACallerWhoLacksThem(t *testing.T) {
 				a.check(s.Writer("us-east").Write(s.ctx, []punch.Item{item})[0].Err)
 			}
 		}
-		visit := func(employee string, have store.Versions) store.VisitQuery {
-			return store.VisitQuery{Company: company, Employee: employee, Now: now, Look: board.Look{Fresh: true}, Have: have}
+		visit := func(employee string, have Versions) VisitQuery {
+			return VisitQuery{Company: company, Employee: employee, Now: now, Look: board.Look{Fresh: true}, Have: have}
 		}
-		older := store.Versions{"older_punches": ""}
-		queries := []store.VisitQuery{visit("anna", older), visit("anna", nil), visit("ben", older)}
+		older := Versions{"older_punches": ""}
+		queries := []VisitQuery{visit("anna", older), visit("anna", nil), visit("ben", older)}
 		rows, err := a.counted.readVisits(s.ctx, []string{"us-east"}, board.Look{Fresh: true}, queries)
 		a.check(err)
 		for i, want := range []int{2, 3, 2} {

@@ -4,25 +4,25 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
-// Finalized implements store.Store.
+// Finalized reports whether the upgrade has been finalized, so that no older release can run any more. It returns what this
+// node last learned, without reading the database.
 func (db *DB) Finalized() bool {
 	u := db.upgrade.Load()
 	return u != nil && u.Format >= compactFormat
 }
 
 // atOwnSite returns the settings of the site to which the employee belongs on a date.
-func (r *ownVisit) atOwnSite(v *store.Visit, d attendance.Date) attendance.Settings {
+func (r *ownVisit) atOwnSite(v *Visit, d attendance.Date) attendance.Settings {
 	settings := v.On(d)
 	return settings.At(attendance.PostingOn(r.postings, d).Site)
 }
 
 // workplace returns what the phone needs for the visit's plan, or nil if the company has neither sites nor jobs. Until the
 // upgrade is finalized it offers no choice of jobs and no areas, so that the phone sends nothing that 0.3 refuses.
-func (r *ownVisit) workplace(v *store.Visit, finalized bool) *store.VisitWorkplace {
-	w := new(store.VisitWorkplace)
+func (r *ownVisit) workplace(v *Visit, finalized bool) *VisitWorkplace {
+	w := new(VisitWorkplace)
 	var named *attendance.Workplace // the workplace whose jobs were last added to w
 	for _, d := range v.Plan {
 		all := v.On(max(d.Date, v.Today)).Workplace
@@ -52,7 +52,7 @@ func (r *ownVisit) workplace(v *store.Visit, finalized bool) *store.VisitWorkpla
 	return w
 }
 
-func addJobs(w *store.VisitWorkplace, jobs []attendance.Job) {
+func addJobs(w *VisitWorkplace, jobs []attendance.Job) {
 	for _, j := range jobs {
 		if w.Job(j.ID) == nil {
 			w.Jobs = append(w.Jobs, attendance.Job{ID: j.ID, Name: j.Name, Retired: j.Retired})
@@ -60,7 +60,7 @@ func addJobs(w *store.VisitWorkplace, jobs []attendance.Job) {
 	}
 }
 
-func addSite(w *store.VisitWorkplace, s *attendance.Site, finalized bool) {
+func addSite(w *VisitWorkplace, s *attendance.Site, finalized bool) {
 	if s == nil || w.Site(s.ID) != nil {
 		return
 	}

@@ -4,14 +4,13 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 func TestAPhoneGetsJobsAndAreasOnlyOnceFinalized(t *testing.T) {
 	settings := attendance.DefaultSettings("UTC")
 	settings.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "soho", ClockIn: attendance.NearSite, Area: &attendance.Area{}}}}
 	today := settings.EffectiveFrom + 1
-	v := &store.Visit{Today: today, Plan: []store.PlannedDay{{Date: today}}}
+	v := &Visit{Today: today, Plan: []PlannedDay{{Date: today}}}
 	v.Settings = []attendance.Settings{settings}
 	r := &ownVisit{postings: []attendance.Posting{{From: today, Site: "soho", Jobs: []string{"bar", "host"}}}}
 	for _, finalized := range []bool{false, true} {

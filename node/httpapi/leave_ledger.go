@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -68,7 +68,7 @@ func (a *API) removeBalanceEntry(c *call) (reply, error) {
 func (a *API) listPayouts(c *call) (reply, error) {
 	p := c.parameters("from", "to", "team", "cursor", "limit")
 	limit := p.limit(maxTotalsPage)
-	q := store.PayoutQuery{Limit: limit + 1}
+	q := crdb.PayoutQuery{Limit: limit + 1}
 	q.AfterEmployee, q.AfterID = p.staffCursor()
 	from, hasFrom := p.date("from")
 	to, hasTo := p.date("to")

@@ -12,7 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -98,7 +98,7 @@ func (a *API) people(c *call) (reply, error) {
 	var (
 		co    company
 		list  []roster.Person
-		facts store.KioskFacts
+		facts crdb.KioskFacts
 		age   time.Duration
 	)
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {

@@ -27,7 +27,6 @@ const (
 	gate        = "the gate"
 	punchPath   = "the path of a punch"
 	connections = "the connections"
-	contract    = "the store's interface"
 	devices     = "the devices"
 	lab         = "the lab"
 	independent = "the independent programs"
@@ -62,14 +61,14 @@ var layers = []layer{
 	{
 		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/companies", "node/internal/firstrun/..."},
 		mayImport: []string{
-			"the assembly", "the API", "the pages", "the store", contract, connections, rules, calculation, punchPath, gate, cluster, devices,
+			"the assembly", "the API", "the pages", "the store", connections, rules, calculation, punchPath, gate, cluster, devices,
 			"node/auth", "region/...",
 		},
 		reason: "The product never imports the lab or the test kit.",
 	},
 	{
 		name: "the API", packages: []string{"node/httpapi"},
-		mayImport: []string{"the store", contract, rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
+		mayImport: []string{"the store", rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
 		reason:    "Handlers reach the path of a punch through interfaces, which package node fills.",
 	},
 	{
@@ -79,12 +78,8 @@ var layers = []layer{
 	},
 	{
 		name: "the store", packages: []string{"node/crdb"},
-		mayImport: []string{contract, connections, rules, calculation, "node/auth", "node/internal/routing"},
+		mayImport: []string{connections, rules, calculation, "node/auth", "node/internal/routing"},
 		reason:    "The store knows nothing of HTTP or of the other nodes.",
-	},
-	{
-		name: contract, packages: []string{"node/internal/store"}, mayImport: []string{connections, rules, calculation},
-		reason: "The interface knows neither its implementation nor its callers.",
 	},
 	{
 		name: connections, packages: []string{"node/internal/store/dbconn", "node/internal/store/statements"},
@@ -201,10 +196,10 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
 		"node/httpapi":              {"node/dispatch", "node/web"},
 		"node/crdb":                 {"node/httpapi", "node/admission", "region/gossip"},
-		"node/internal/change":      {"node/crdb", "node/internal/store", "node/httpapi"},
+		"node/internal/change":      {"node/crdb", "node/httpapi"},
 		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},
 		"node/client":               {"node/httpapi", "node/attendance"},
-		"node/web":                  {"node/auth", "node/internal/store"},
+		"node/web":                  {"node/auth", "node/crdb"},
 		"node/lab/drill":            {"node/crdb", "node/httpapi", "node/attendance"},
 		"node/lab/drill/audit":      {"node/client", "node/punch", "node/internal/store/compact"},
 		"node/lab/payroll":          {"node/punch"},

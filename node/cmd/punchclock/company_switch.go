@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -236,14 +235,14 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 	return nil
 }
 
-// stopWaiting retires store.RestoreSource in every company, so that totals no longer wait for devices to resend.
+// stopWaiting retires crdb.RestoreSource in every company, so that totals no longer wait for devices to resend.
 func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *crdb.DB) error {
 	companies, err := companiesWithData(ctx, db)
 	if err != nil {
 		return err
 	}
 	for _, company := range companies {
-		if err := db.RetireSource(ctx, by, company, store.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
+		if err := db.RetireSource(ctx, by, company, crdb.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
 			return fmt.Errorf("company %s: %w; run the command again", company, err)
 		}
 	}

@@ -1,44 +1,11 @@
-package store
+package crdb
 
 import (
-	"context"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/region"
 )
-
-type visitStore interface {
-	// Visit reads what an employee's phone shows when it opens.
-	Visit(ctx context.Context, home string, q VisitQuery) (*Visit, error)
-	// VisitBalance adds up the stored days of a flexitime account until today.
-	VisitBalance(ctx context.Context, home string, q VisitQuery, today attendance.Date) (*VisitBalance, error)
-	// AddPlace stores where a punch was made, and queues its dates to be folded again. subject must be the sender of the
-	// punch. A punch that already has a place keeps it.
-	AddPlace(ctx context.Context, key punch.Key, subject string, place punch.Place) (Placed, error)
-	// KioskFacts reads what a kiosk shows besides the roster, for the people whose ids are between first and last.
-	KioskFacts(ctx context.Context, home, company, first, last string, look board.Look) (KioskFacts, error)
-	// Finalized reports whether the upgrade has been finalized, so that no older release can run any more. It returns
-	// what this node last learned, without reading the database.
-	Finalized() bool
-}
-
-// Placed is the result of AddPlace: the place that the punch has afterwards. Home and PunchedAt are set only if New is
-// true, which means that this call has stored the place.
-type Placed struct {
-	Place     punch.Place
-	New       bool
-	Home      region.Name
-	PunchedAt time.Time
-}
-
-// KioskFacts has people's own time zones and their postings by employee id, and the names of devices by source.
-type KioskFacts struct {
-	Zones, Devices map[string]string
-	Postings       map[string][]attendance.Posting
-}
 
 // VisitQuery says which employee opens the phone page, and which versions of its parts the phone has cached.
 type VisitQuery struct {
@@ -53,7 +20,7 @@ type VisitQuery struct {
 const NewestPunches = 28 * time.Hour
 
 // HasOlderPunches reports whether the caller takes the punches before NewestPunches from its days. It says so by a name in
-// Have, because nodes of earlier releases refuse an unknown parameter, but ignore an unknown name.
+// Have.
 func (q *VisitQuery) HasOlderPunches() bool {
 	_, has := q.Have["older_punches"]
 	return has
@@ -116,12 +83,4 @@ type VisitRequest struct {
 	Kind     string    `json:"kind,omitempty"`
 	Target   string    `json:"target,omitempty"`
 	At       time.Time `json:"at,omitzero"`
-}
-
-// VisitBalance is a flexitime balance from stored days.
-type VisitBalance struct {
-	Seconds *int64 `json:"balance_seconds,omitzero"`
-	// Unsettled says that a past date has not been folded yet. The balance is then available only from a read that folds
-	// the missing days first.
-	Unsettled bool `json:"unsettled,omitzero"`
 }
