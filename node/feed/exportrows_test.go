@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
 // storedDays returns its rows as one page.
@@ -46,4 +48,8 @@ func TestExportsEndWithRoundedOvertimeAndAbsences(t *testing.T) {
 			}
 		}
 	}
+}
+
+func (storedDays) FlexitimeBalances(context.Context, string, ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
+	return nil, nil
 }

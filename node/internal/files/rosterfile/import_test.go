@@ -32,11 +32,16 @@ type memory struct {
 }
 
 func (m *memory) Apply(_ context.Context, _ *change.Request, c change.Change) (*change.Plan, error) {
+	refused := make(map[int]error)
 	switch list := c.(type) {
 	case change.ImportAnswers:
 		return new(change.Plan), nil
 	case change.Employees:
-		for _, e := range list {
+		for i, e := range list {
+			if _, known := m.employees[e.ID]; !known && e.Name == "" {
+				refused[i] = punch.InvalidField("name", "a new person needs one")
+				continue
+			}
 			m.employees[e.ID] = e
 		}
 	case change.Badges:
@@ -52,7 +57,11 @@ func (m *memory) Apply(_ context.Context, _ *change.Request, c change.Change) (*
 	if m.fail != nil {
 		return nil, m.fail
 	}
-	return &change.Plan{Outcomes: slices.Repeat([]roster.Outcome{{State: roster.Created}}, reflect.ValueOf(c).Len())}, nil
+	outcomes := slices.Repeat([]roster.Outcome{{State: roster.Created}}, reflect.ValueOf(c).Len())
+	for i, err := range refused {
+		outcomes[i] = roster.Outcome{Err: err}
+	}
+	return &change.Plan{Outcomes: outcomes}, nil
 }
 
 // RosterNames knows every name, so that no entry gets a warning.
@@ -62,7 +71,9 @@ func (*memory) RosterNames(_ context.Context, _ string, _ roster.Kind, among ...
 
 func (*memory) Everyone(context.Context, string) (*names.Index, error) { return new(names.Index), nil }
 
-func (*memory) LeaveKinds(context.Context, string) ([]string, error) { return nil, nil }
+func (*memory) LeaveKinds(context.Context, string) ([]string, error) {
+	return []string{"leave", "sick", "parental", "事假"}, nil
+}
 
 func (*memory) UsedKinds(context.Context, string) ([]string, error) { return nil, nil }
 
