@@ -6,6 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -71,9 +72,9 @@ func (n *Node) observer() batcher.Observer {
 }
 
 // corrected returns the function to which the API reports stored corrections. It does nothing if the node does not fold.
-func (n *Node) corrected() func(region.Name, string, *timesheet.Entry) {
+func (n *Node) corrected() func(region.Name, string, *correction.Entry) {
 	if !n.cfg.Fold {
-		return func(region.Name, string, *timesheet.Entry) {}
+		return func(region.Name, string, *correction.Entry) {}
 	}
 	return n.folder.Corrected
 }

@@ -10,9 +10,10 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -110,7 +111,7 @@ func TestChangesAreAudited(t *testing.T) {
 				t.Fatalf("add: replayed %t, %v", replayed, err)
 			}
 		}
-		d := timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "boss"}
+		d := correction.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "boss"}
 		for _, replay := range []bool{false, true} {
 			if replayed, err := boss(change.CorrectionDecision(d)); err != nil || replayed != replay {
 				t.Fatalf("decide: replayed %t, %v", replayed, err)
@@ -120,7 +121,7 @@ func TestChangesAreAudited(t *testing.T) {
 		if _, err := boss(change.CorrectionDecision(d)); punch.CodeOf(err) != punch.Conflict {
 			t.Fatalf("another decision: %v", err)
 		}
-		p := timesheet.Period{Name: "p1", From: date - 5, To: date, Closed: true, ChangedBy: "boss"}
+		p := payperiod.Period{Name: "p1", From: date - 5, To: date, Closed: true, ChangedBy: "boss"}
 		for range 2 {
 			if _, err := boss(change.Period{Period: p, Document: `{"complete":true}`}); err != nil {
 				t.Fatal(err)

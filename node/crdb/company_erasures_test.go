@@ -12,6 +12,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -44,7 +46,7 @@ func (s *testStore) leaver() *leaver {
 	s.record(l.company, l.card, punch.In, l.at("13:00").Add(48*time.Hour)) // by the colleague
 	s.record(l.company, l.card, punch.Out, l.at("17:00").Add(48*time.Hour))
 	s.rebuild(l.company, l.date-1, l.date+3)
-	p := timesheet.Period{Name: "p1", From: l.date, To: l.date + 6, Closed: true, ChangedBy: "boss"}
+	p := payperiod.Period{Name: "p1", From: l.date, To: l.date + 6, Closed: true, ChangedBy: "boss"}
 	if _, err := s.SetPeriod(s.ctx, foldHome, l.company, p, ""); err != nil {
 		s.tb.Fatal(err)
 	}
@@ -55,7 +57,7 @@ func (s *testStore) leaver() *leaver {
 	if _, _, err := s.AddCorrection(s.ctx, foldHome, l.company, l.id, c); err != nil {
 		s.tb.Fatal(err)
 	}
-	d := timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "boss"}
+	d := correction.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "boss"}
 	if _, _, err := s.DecideCorrection(s.ctx, foldHome, l.company, d); err != nil {
 		s.tb.Fatal(err)
 	}

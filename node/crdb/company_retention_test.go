@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -26,7 +27,7 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 		if err := s.SetRetention(s.ctx, anOperator, l.company, 13); err != nil {
 			t.Fatal(err)
 		}
-		open := timesheet.Period{Name: "p0", From: l.date - 10, To: l.date - 1, ChangedBy: "boss"}
+		open := payperiod.Period{Name: "p0", From: l.date - 10, To: l.date - 1, ChangedBy: "boss"}
 		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open, ""); err != nil {
 			t.Fatal(err)
 		}

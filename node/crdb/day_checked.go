@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -32,7 +33,7 @@ const (
 
 // Facts implements timesheet.SettleStore.
 func (p Present) Facts(ctx context.Context, q checked.Query) (f checked.Facts, err error) {
-	var periods []timesheet.Period
+	var periods []payperiod.Period
 	_, err = p.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		if err := v.states().Check(state.Fold); err != nil {
 			return err
@@ -136,7 +137,7 @@ const doubtsSQL = `SELECT p.employee_id, p.from_date, p.to_date, NULL::int8 FROM
 			AND d.work_date = c.work_date AND d.employee_id = c.employee_id) IS NULL`
 
 // queueDoubts must follow the statements that read the periods and the position.
-func (v *companyView) queueDoubts(q checked.Query, periods *[]timesheet.Period, position *refold.Position, f *checked.Facts) {
+func (v *companyView) queueDoubts(q checked.Query, periods *[]payperiod.Period, position *refold.Position, f *checked.Facts) {
 	yesterday := dateOf(q.Now) - 1
 	var employee string
 	var from, to time.Time

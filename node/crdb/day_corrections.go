@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -47,8 +46,8 @@ func (s *scannedCorrection) targets() []any {
 }
 
 // entry returns the correction with its decision applied, if it has one.
-func (s *scannedCorrection) entry() timesheet.Entry {
-	e := timesheet.Entry{Employee: s.employee, Correction: attendance.Correction{
+func (s *scannedCorrection) entry() correction.Entry {
+	e := correction.Entry{Employee: s.employee, Correction: attendance.Correction{
 		ID: s.id, Op: attendance.Op(s.op), WorkDate: dateOf(s.date), Kind: punch.Kind(s.kind), At: valueOf(s.at), Source: s.source,
 		From: valueOf(s.from), Until: valueOf(s.until), BySeconds: s.by, Decision: attendance.Decision(s.decision), Reason: s.reason,
 		Author: s.author, MadeAt: s.madeAt.UTC(), Job: s.job,
@@ -57,7 +56,7 @@ func (s *scannedCorrection) entry() timesheet.Entry {
 		e.Target = *s.target
 	}
 	if s.decided != nil && e.Decision == attendance.Requested {
-		correction.Decide(&e, timesheet.Decision{
+		correction.Decide(&e, correction.Decision{
 			Correction: s.id, Decision: attendance.Decision(*s.decided), Reason: *s.decidedReason, Author: *s.decidedBy, MadeAt: s.decidedAt.UTC(),
 		})
 	}
@@ -77,7 +76,7 @@ func (l *factLoader) loadCorrections(ctx context.Context, n *change.Needs) error
 	ask := func(id attendance.ID) {
 		if !asked[id] {
 			asked[id] = true
-			each(l.v.queue(correctionByIDSQL, [16]byte(id)), scanCorrection, func(e *timesheet.Entry) { l.Corrections[id] = *e })
+			each(l.v.queue(correctionByIDSQL, [16]byte(id)), scanCorrection, func(e *correction.Entry) { l.Corrections[id] = *e })
 		}
 	}
 	ask(n.Correction)
@@ -101,7 +100,7 @@ func (l *factLoader) loadCorrections(ctx context.Context, n *change.Needs) error
 }
 
 // writeCorrections queues the new corrections of a plan, and the decisions about stored ones.
-func (v *companyView) writeCorrections(list []change.Delta[attendance.ID, timesheet.Entry]) {
+func (v *companyView) writeCorrections(list []change.Delta[attendance.ID, correction.Entry]) {
 	for _, delta := range list {
 		c := delta.New
 		if delta.Old != nil {
@@ -131,17 +130,17 @@ const correctionRows = `SELECT ` + correctionColumns + ` FROM corrections AS c
 
 const correctionByIDSQL = correctionRows + ` AND c.correction_id = $4`
 
-func scanCorrection(row pgx.CollectableRow) (timesheet.Entry, error) {
+func scanCorrection(row pgx.CollectableRow) (correction.Entry, error) {
 	var s scannedCorrection
 	err := row.Scan(s.targets()...)
 	return s.entry(), err
 }
 
 // findCorrection returns pgx.ErrNoRows when the view has no such correction.
-func findCorrection(ctx context.Context, v *companyView, id attendance.ID) (timesheet.Entry, error) {
+func findCorrection(ctx context.Context, v *companyView, id attendance.ID) (correction.Entry, error) {
 	rows, err := v.query(ctx, correctionByIDSQL, [16]byte(id))
 	if err != nil {
-		return timesheet.Entry{}, err
+		return correction.Entry{}, err
 	}
 	return pgx.CollectOneRow(rows, scanCorrection)
 }
@@ -157,7 +156,7 @@ func addPending(ctx context.Context, tx pgx.Tx, home region.Name, company, emplo
 
 // Corrections returns corrections of a company in their present state, the oldest first. NotHome means that the company
 // has another home.
-func (db *DB) Corrections(ctx context.Context, home region.Name, company string, q timesheet.CorrectionQuery) (list []timesheet.Entry, err error) {
+func (db *DB) Corrections(ctx context.Context, home region.Name, company string, q correction.Query) (list []correction.Entry, err error) {
 	sql := correctionRows + ` AND ($4 = '' OR c.employee_id = $4) AND c.work_date BETWEEN $5 AND $6
 		AND (NOT $7 OR c.decision = 'requested' AND d.decision IS NULL)`
 	args := []any{q.Employee, q.From.Time(), q.To.Time(), q.Waiting, q.Limit}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -13,17 +15,17 @@ import (
 
 // decisions is all that people have decided about a company, as the reads return it.
 type decisions struct {
-	corrections, waiting, ofTeam []timesheet.Entry
-	one                          timesheet.Entry
+	corrections, waiting, ofTeam []correction.Entry
+	one                          correction.Entry
 	history                      []timesheet.Change
-	periods                      []timesheet.Period
+	periods                      []payperiod.Period
 	adjustments                  []timesheet.Adjustment
 }
 
 // readDecisions returns the error of each read by its name.
 func (s *testStore) readDecisions(home region.Name, company string, one attendance.ID, date attendance.Date) (d decisions, errs map[string]error) {
 	errs = make(map[string]error)
-	q := timesheet.CorrectionQuery{From: date, To: date, Limit: 10}
+	q := correction.Query{From: date, To: date, Limit: 10}
 	d.corrections, errs["corrections"] = s.Corrections(s.ctx, home, company, q)
 	q.Waiting = true
 	d.waiting, errs["waiting"] = s.Corrections(s.ctx, home, company, q)
@@ -58,11 +60,11 @@ func TestDecisionsAreReadWhileTheCompanyMoves(t *testing.T) {
 			}
 			ids = append(ids, c.ID)
 		}
-		decision := timesheet.Decision{Correction: ids[1], Decision: attendance.Accepted, Author: "meg"}
+		decision := correction.Decision{Correction: ids[1], Decision: attendance.Accepted, Author: "meg"}
 		if _, _, err := s.DecideCorrection(s.ctx, foldHome, company, decision); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p1", From: date, To: date + 6, ChangedBy: "pat"}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p1", From: date, To: date + 6, ChangedBy: "pat"}, ""); err != nil {
 			t.Fatal(err)
 		}
 		s.exec(`INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)
@@ -100,7 +102,7 @@ func (s *testStore) moveReading(t *testing.T, company string, ids []attendance.I
 					t.Errorf("%s at the old home: %v, want NotHome", name, err)
 				}
 			}
-			waiting := timesheet.Decision{Correction: ids[2], Decision: attendance.Accepted, Author: "meg"}
+			waiting := correction.Decision{Correction: ids[2], Decision: attendance.Accepted, Author: "meg"}
 			if _, _, err := s.DecideCorrection(s.ctx, "eu-west", company, waiting); punch.CodeOf(err) != punch.Unavailable {
 				t.Errorf("a decision during the move: %v, want Unavailable", err)
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -48,10 +49,10 @@ func (v *companyView) queueAttribution(r *days.Explanation) {
 	for i := range ids {
 		ids[i] = r.Corrections[i].ID
 	}
-	into(&r.Decisions, func(row pgx.CollectableRow) (timesheet.Decision, error) {
+	into(&r.Decisions, func(row pgx.CollectableRow) (correction.Decision, error) {
 		var s scannedCorrection
 		if err := row.Scan(s.targets()...); err != nil {
-			return timesheet.Decision{}, err
+			return correction.Decision{}, err
 		}
 		return *s.entry().Decided, nil
 	}, v.queue(correctionRows+` AND c.correction_id = ANY ($4::uuid[]) AND d.decision IS NOT NULL ORDER BY c.correction_id`, ids))

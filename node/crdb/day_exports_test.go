@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestExportsReadEachRowOnce exports more rows than a page holds, before and during a move.
@@ -113,7 +113,7 @@ func TestTheNextDatesPayAdjustments(t *testing.T) {
 			s.record(company, id, punch.In, at("08:00"))
 			s.record(company, id, punch.Out, at("08:10"))
 		}
-		closed := timesheet.Period{Name: "w1", From: date, To: date + 6, Closed: true}
+		closed := payperiod.Period{Name: "w1", From: date, To: date + 6, Closed: true}
 		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
 			t.Fatal(err)
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -280,7 +281,7 @@ func (r *flexitimeRead) queueChanges(v *companyView, sums map[string]*ledger.Sum
 	var kind, document string
 	forEach(v.queue(companyChangesSQL, first), []any{&seq, &kind, plain{&document}}, func() error {
 		// Any other kind makes every month stale. Retention leaves such a change in place of those that it has deleted.
-		var period timesheet.Period
+		var period payperiod.Period
 		if kind != string(timesheet.ChangePeriod) || json.Unmarshal([]byte(document), &period) != nil {
 			period.From = attendance.MinDate
 		}

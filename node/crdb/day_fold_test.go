@@ -16,6 +16,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -153,11 +155,11 @@ func TestCorrectionsFoldTheirDates(t *testing.T) {
 		if n := s.count(`SELECT count(*) FROM pending WHERE company_id = $1`, company); n != 0 {
 			t.Errorf("%d rows pending for a request, want none", n)
 		}
-		waiting, err := s.Corrections(s.ctx, foldHome, company, timesheet.CorrectionQuery{From: date, To: date, Waiting: true, Limit: 10})
+		waiting, err := s.Corrections(s.ctx, foldHome, company, correction.Query{From: date, To: date, Waiting: true, Limit: 10})
 		if err != nil || len(waiting) != 1 {
 			t.Fatalf("waiting %+v, %v; want the request", waiting, err)
 		}
-		d := timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Reason: "true", Author: "meg"}
+		d := correction.Decision{Correction: c.ID, Decision: attendance.Accepted, Reason: "true", Author: "meg"}
 		if entry, _, err = s.DecideCorrection(s.ctx, foldHome, company, d); err != nil || entry.Decision != attendance.Accepted {
 			t.Fatalf("decided %+v, %v", entry, err)
 		}
@@ -196,14 +198,14 @@ func TestALatePunchAfterTheClosingIsAnAdjustment(t *testing.T) {
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(company, "anna", punch.Out, at("16:00"))
 		s.rebuild(company, date, date)
-		closed := timesheet.Period{Name: "w1", From: date, To: date + 6, Closed: true, ChangedBy: "pat"}
+		closed := payperiod.Period{Name: "w1", From: date, To: date + 6, Closed: true, ChangedBy: "pat"}
 		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "w2", From: date + 7, To: date + 13, ChangedBy: "pat"}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "w2", From: date + 7, To: date + 13, ChangedBy: "pat"}, ""); err != nil {
 			t.Fatal(err)
 		}
-		overlap := timesheet.Period{Name: "x", From: date + 6, To: date + 8, ChangedBy: "pat"}
+		overlap := payperiod.Period{Name: "x", From: date + 6, To: date + 8, ChangedBy: "pat"}
 		if _, err := s.SetPeriod(s.ctx, foldHome, company, overlap, ""); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("a period that shares a date: %v, want conflict", err)
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -78,7 +79,7 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 			case i == 15:
 				_ = f.Close(s.ctx) // folds what waits, so the period has days
 				f = s.folder(company)
-				closed := timesheet.Period{Name: "p", From: first, To: first, Closed: true}
+				closed := payperiod.Period{Name: "p", From: first, To: first, Closed: true}
 				if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
 					t.Fatal(err)
 				}

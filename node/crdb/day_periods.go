@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -23,7 +24,7 @@ const (
 // queuePeriods reads what a change needs to know about periods.
 func (l *factLoader) queuePeriods(n *change.Needs) {
 	if n.Periods {
-		each(l.v.queue(periodsSQL), scanPeriod, func(p *timesheet.Period) { l.Periods[p.Name] = *p })
+		each(l.v.queue(periodsSQL), scanPeriod, func(p *payperiod.Period) { l.Periods[p.Name] = *p })
 	}
 	if p := n.Closing; p != nil {
 		l.v.queueUnsettled(p.From, p.To, &l.Unsettled)
@@ -56,7 +57,7 @@ func (v *companyView) writePeriod(plan *change.Plan) {
 	}
 }
 
-func readPeriods(ctx context.Context, v *companyView) (list []timesheet.Period, err error) {
+func readPeriods(ctx context.Context, v *companyView) (list []payperiod.Period, err error) {
 	v.queuePeriods(&list)
 	err = v.tx.Flush(ctx)
 	return list, err
@@ -72,15 +73,15 @@ const (
 		UNION ` + selectPeriods + ` AND p.period >= $5 AND p.period < '3' ORDER BY 2`
 )
 
-func (v *companyView) queuePeriodsSince(since attendance.Date, list *[]timesheet.Period) {
+func (v *companyView) queuePeriodsSince(since attendance.Date, list *[]payperiod.Period) {
 	into(list, scanPeriod, v.queue(periodsSinceSQL, since.Time(), since.Time().Format("2006-01")))
 }
 
-func (v *companyView) queuePeriods(list *[]timesheet.Period) {
+func (v *companyView) queuePeriods(list *[]payperiod.Period) {
 	into(list, scanPeriod, v.queue(periodsSQL))
 }
 
-func scanPeriod(row pgx.CollectableRow) (p timesheet.Period, err error) {
+func scanPeriod(row pgx.CollectableRow) (p payperiod.Period, err error) {
 	var from, to time.Time
 	var state string
 	err = row.Scan(&p.Name, &from, &to, &state, &p.ChangedBy, &p.ChangedAt)
@@ -92,14 +93,14 @@ func scanPeriod(row pgx.CollectableRow) (p timesheet.Period, err error) {
 }
 
 // Periods returns the periods of a company in the order of their dates. NotHome means that the company has another home.
-func (db *DB) Periods(ctx context.Context, home region.Name, company string) (list []timesheet.Period, err error) {
+func (db *DB) Periods(ctx context.Context, home region.Name, company string) (list []payperiod.Period, err error) {
 	return db.PeriodsSince(ctx, home, company, attendance.MinDate)
 }
 
 // laterPeriods is what a request must know before it settles the days from a date on. It is read once for each request.
 type laterPeriods struct {
 	since    attendance.Date
-	list     []timesheet.Period
+	list     []payperiod.Period
 	deletion deletion
 }
 
@@ -114,7 +115,7 @@ func (v *companyView) queueLaterPeriods(since attendance.Date, periods *laterPer
 //   - those that end on or after that date;
 //   - the latest closed one before it, whose adjustments may be paid on those dates;
 //   - those with a name that a run on those dates could otherwise be given.
-func (db *DB) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]timesheet.Period, error) {
+func (db *DB) PeriodsSince(ctx context.Context, home region.Name, company string, since attendance.Date) ([]payperiod.Period, error) {
 	periods, err := db.laterPeriods(ctx, string(home), company, since)
 	return slices.Clone(periods.list), err
 }
@@ -168,6 +169,6 @@ func (db *DB) Adjustments(
 }
 
 // isClosed reports whether a date lies in one of the closed periods.
-func isClosed(periods []timesheet.Period, date attendance.Date) bool {
-	return slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= date && date <= p.To })
+func isClosed(periods []payperiod.Period, date attendance.Date) bool {
+	return slices.ContainsFunc(periods, func(p payperiod.Period) bool { return p.Closed && p.From <= date && date <= p.To })
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -35,7 +36,7 @@ func TestTheLaterPeriodsGiveTheSameRunsAsAll(t *testing.T) {
 			for date := first; date < last+40; date += 9 {
 				later, err := s.DB.PeriodsSince(s.ctx, foldHome, company, date-31)
 				s.must(err)
-				describe := func(periods []timesheet.Period) string {
+				describe := func(periods []payperiod.Period) string {
 					calendar := payroll.Calendar{Stored: periods, Today: last}
 					run := calendar.On(date)
 					return fmt.Sprint(run, calendar.Skipped(run), days.PaidFrom(date-31, date, periods))

@@ -3,14 +3,14 @@ package crdb
 import (
 	"testing"
 
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 )
 
 func TestReopeningAPeriodQueuesItsDatesInTheSameTransaction(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.office().change.Company
 		date, _ := workday()
-		week := timesheet.Period{Name: "week", From: date, To: date + 6}
+		week := payperiod.Period{Name: "week", From: date, To: date + 6}
 		queued := func() int {
 			return s.count(`SELECT count(*) FROM pending WHERE company_id = $1 AND employee_id = '' AND from_date <= $2 AND to_date >= $3`,
 				company, week.From.Time(), week.To.Time())

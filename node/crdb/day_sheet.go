@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
@@ -314,7 +315,7 @@ func (l *sheetLoader) queueCompanies(b *pgx.Batch, companies []string) {
 // queuePeriods reads the periods that end on the dates from first to last.
 func (l *sheetLoader) queuePeriods(b *pgx.Batch, companies []string, first, last attendance.Date) {
 	var company string
-	var p timesheet.Period
+	var p payperiod.Period
 	var from, to time.Time
 	targets := []any{&company, &p.Name, &from, &to, &p.Closed, &p.ChangedBy, &p.ChangedAt}
 	l.queue(b, periodsOfSQL, []any{companies, first.Time(), last.Time()}, targets, func() error {

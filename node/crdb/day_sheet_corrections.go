@@ -68,10 +68,10 @@ func (l *sheetLoader) searchWindow() correction.Days {
 }
 
 // queueEntries queues a statement that reads corrections, and passes each to take for every employee to whom it applies.
-func (l *sheetLoader) queueEntries(b *pgx.Batch, sql string, args []any, take func(employeeKey, *timesheet.Entry)) {
+func (l *sheetLoader) queueEntries(b *pgx.Batch, sql string, args []any, take func(employeeKey, *correction.Entry)) {
 	var company string
 	var c scannedCorrection
-	var entry timesheet.Entry
+	var entry correction.Entry
 	l.queue(b, sql, args, append([]any{&company}, c.targets()...), func() error {
 		entry = c.entry()
 		if entry.Employee != "" {
@@ -87,14 +87,14 @@ func (l *sheetLoader) queueEntries(b *pgx.Batch, sql string, args []any, take fu
 	})
 }
 
-func (l *sheetLoader) appendCorrection(k employeeKey, e *timesheet.Entry) {
+func (l *sheetLoader) appendCorrection(k employeeKey, e *correction.Entry) {
 	if l.load.evidence != nil {
 		l.load.evidence.Decisions[e.ID] = e.Decided
 	}
 	l.each(k, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, e.Correction) })
 }
 
-func (l *sheetLoader) addToSearch(k employeeKey, e *timesheet.Entry) {
+func (l *sheetLoader) addToSearch(k employeeKey, e *correction.Entry) {
 	if l.rows[k] == nil {
 		return // A retime has named a correction of someone else as its target.
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -209,7 +209,7 @@ func (db *DB) Member(ctx context.Context, home, company, employee string) (m boa
 }
 
 // Correction returns a correction in its present state, or NotFound. NotHome means that the company has another home.
-func (db *DB) Correction(ctx context.Context, home region.Name, company string, id attendance.ID) (entry timesheet.Entry, err error) {
+func (db *DB) Correction(ctx context.Context, home region.Name, company string, id attendance.ID) (entry correction.Entry, err error) {
 	found := true
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		entry, err = findCorrection(ctx, v.last(), id)

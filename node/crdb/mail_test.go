@@ -17,11 +17,11 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -135,7 +135,7 @@ func TestADisputeIsMailedAsOne(t *testing.T) {
 		_, _, err := m.AddCorrection(m.ctx, foldHome, m.id, "ben", c)
 		m.must(err)
 		m.reads(m.expect("mia", "tom")["mia"], "Correction requested.*ANA.*Sealed day disputed.*BEN.*/board/requests", "dentist")
-		_, _, err = m.DecideCorrection(m.ctx, foldHome, m.id, timesheet.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "mia"})
+		_, _, err = m.DecideCorrection(m.ctx, foldHome, m.id, correction.Decision{Correction: c.ID, Decision: attendance.Accepted, Author: "mia"})
 		m.must(err)
 		m.reads(m.expect("ben")["ben"], "Dispute accepted", "Correction")
 	})
@@ -166,7 +166,7 @@ func TestMailIsGroupedAndSentOnce(t *testing.T) {
 
 		m.must(m.SetMailPreference(m.ctx, anOperator, m.id, "mia", notify.Preference{Off: true}))
 		m.request("tom") // nobody is told of their own request
-		_, _, err := m.DecideCorrection(m.ctx, foldHome, m.id, timesheet.Decision{Correction: bens, Decision: attendance.Refused, Author: "mia", Reason: "no"})
+		_, _, err := m.DecideCorrection(m.ctx, foldHome, m.id, correction.Decision{Correction: bens, Decision: attendance.Refused, Author: "mia", Reason: "no"})
 		m.must(err)
 		m.reads(m.expect("ben")["ben"], "Correction declined", "ANA")
 		m.wantDue("an hour later", time.Now().Add(time.Hour), 0)

@@ -8,11 +8,12 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -83,7 +84,7 @@ func (db *DB) Revoke(ctx context.Context, company, subject string, roles []strin
 	return db.RevokeAs(ctx, anOperator, company, access.SignOut{Subject: subject, Roles: roles})
 }
 
-func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p timesheet.Period, document string) (timesheet.Period, error) {
+func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p payperiod.Period, document string) (payperiod.Period, error) {
 	plan, err := db.operateAt(ctx, home, company, change.Period{Period: p, Document: cmp.Or(document, "{}")})
 	if err != nil {
 		return p, err
@@ -98,14 +99,14 @@ func (db *DB) SetRoles(ctx context.Context, company, employee string, g access.G
 
 func (db *DB) AddCorrection(
 	ctx context.Context, home region.Name, company, employee string, c attendance.Correction,
-) (entry timesheet.Entry, replayed bool, err error) {
+) (entry correction.Entry, replayed bool, err error) {
 	plan, err := db.operateAt(ctx, home, company, change.Correction{Employee: employee, Correction: c})
 	return plan.Correction, err == nil && len(plan.Corrections) == 0, err
 }
 
 func (db *DB) DecideCorrection(
-	ctx context.Context, home region.Name, company string, d timesheet.Decision,
-) (entry timesheet.Entry, replayed bool, err error) {
+	ctx context.Context, home region.Name, company string, d correction.Decision,
+) (entry correction.Entry, replayed bool, err error) {
 	plan, err := db.operateAt(ctx, home, company, change.CorrectionDecision(d))
 	return plan.Correction, err == nil && len(plan.Corrections) == 0, err
 }

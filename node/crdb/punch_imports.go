@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -101,7 +102,7 @@ func (db *DB) ImportsOf(ctx context.Context, home, company string, employees, im
 func (l *factLoader) queueVoids(spans []timesheet.Span) {
 	for _, s := range spans {
 		q := l.v.queue(correctionRows+` AND c.employee_id = $4 AND c.work_date BETWEEN $5 AND $6 AND c.op = 'void'`, s.Employee, s.From.Time(), s.To.Time())
-		each(q, scanCorrection, func(e *timesheet.Entry) { l.Corrections[e.ID] = *e })
+		each(q, scanCorrection, func(e *correction.Entry) { l.Corrections[e.ID] = *e })
 	}
 }
 

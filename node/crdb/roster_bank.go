@@ -11,10 +11,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -38,7 +38,7 @@ const (
 // subtotals still hold, and then the days that follow those.
 type bankRead struct {
 	bank.Query
-	periods []timesheet.Period
+	periods []payperiod.Period
 	closed  []ledger.Dates
 	nextSeq int64
 

@@ -12,6 +12,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
@@ -107,7 +108,7 @@ type veterans struct {
 	opened  attendance.Date // the opening date of Anna's flexitime
 	kept    attendance.Date // the first date that retention has left
 	inLieu  attendance.Date // from which time off in lieu is deducted
-	periods []timesheet.Period
+	periods []payperiod.Period
 }
 
 func newVeterans(s *testStore, seed int) *veterans {
@@ -131,7 +132,7 @@ func newVeterans(s *testStore, seed int) *veterans {
 	}
 	v.sweep()
 	for from := v.opened + attendance.Date(v.dice.IntN(3)); from < v.today-45; from = v.periods[len(v.periods)-1].To + 1 {
-		p := timesheet.Period{Name: from.String(), From: from, To: from + 10 + attendance.Date(v.dice.IntN(25))}
+		p := payperiod.Period{Name: from.String(), From: from, To: from + 10 + attendance.Date(v.dice.IntN(25))}
 		v.periods = append(v.periods, p)
 		if v.dice.IntN(3) > 0 {
 			v.setPeriod(p, true)
@@ -184,7 +185,7 @@ func (v *veterans) absent(kind string, date attendance.Date) {
 }
 
 // setPeriod closes or reopens a period. One that has adjustments stays closed.
-func (v *veterans) setPeriod(p timesheet.Period, closed bool) {
+func (v *veterans) setPeriod(p payperiod.Period, closed bool) {
 	p.Closed = closed
 	v.story = append(v.story, fmt.Sprintf("period %+v", p))
 	if _, err := v.SetPeriod(v.ctx, "us-east", v.id, p, ""); punch.CodeOf(err) != punch.Conflict {
@@ -241,7 +242,7 @@ func (v *veterans) foldAs06(date attendance.Date, edit func(*attendance.Day)) {
 
 // changes lists what can happen to the dates that subtotals cover.
 func (v *veterans) changes() []func() {
-	somePeriod := func() timesheet.Period { return v.periods[v.dice.IntN(len(v.periods))] }
+	somePeriod := func() payperiod.Period { return v.periods[v.dice.IntN(len(v.periods))] }
 	return []func(){
 		func() { v.work("anna", v.openDate()) },
 		func() { v.work("ben", v.flexitimeDate()) },
@@ -250,7 +251,7 @@ func (v *veterans) changes() []func() {
 			last := v.periods[len(v.periods)-1]
 			v.setPeriod(v.periods[0], true)
 			v.setPeriod(last, true)
-			v.setPeriod(timesheet.Period{Name: "latest", From: last.To + 1, To: v.today - 3}, true)
+			v.setPeriod(payperiod.Period{Name: "latest", From: last.To + 1, To: v.today - 3}, true)
 			v.work("anna", v.weekday(last.From, last.To))
 			v.compare()
 			v.work("anna", v.weekday(v.periods[0].From, v.periods[0].To))

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -47,7 +48,7 @@ func (v *companyView) queueNames(ids []string) map[string]string {
 func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, from, to attendance.Date, kind seal.Kind) (e *seal.Evidence, err error) {
 	e = &seal.Evidence{
 		RuleSet: v.queueRules(), RulesChanged: make(map[string]time.Time),
-		Decisions: make(map[attendance.ID]*timesheet.Decision), Badges: make(map[seal.Owned]string),
+		Decisions: make(map[attendance.ID]*correction.Decision), Badges: make(map[seal.Owned]string),
 	}
 	v.queueNow(&e.At)
 	var table, name string

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var sealKeys, _ = seal.ParseKeys(seal.NewKey())
@@ -90,7 +90,7 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 		s.record(company, "e129", punch.In, at("08:00"))
 		s.record(company, "e129", punch.Out, at("12:00"))
 		s.foldPending(company, date)
-		p, other := timesheet.Period{Name: "p", From: date, To: date + 1, Closed: true}, timesheet.Period{Name: "earlier", From: date - 2, To: date - 1, Closed: true}
+		p, other := payperiod.Period{Name: "p", From: date, To: date + 1, Closed: true}, payperiod.Period{Name: "earlier", From: date - 2, To: date - 1, Closed: true}
 		step := func(want int) {
 			t.Helper()
 			if n, more, err := s.DB.SealNext(s.ctx, "us-east", company, sealKeys); n != want || !more || err != nil {
@@ -139,7 +139,7 @@ func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()
-		next := timesheet.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
+		next := payperiod.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
 		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
 		s.sealAll("us-east", l.company)
 		s.exec(`UPDATE seals SET employee_id = 'kept' WHERE company_id = $1 AND employee_id = $2 AND period = 'p2'`, l.company, l.id)
@@ -177,7 +177,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 		s.rosterOf(company).imports("employees", "employee,name\nana,A\nben,B\n", 2, 0, 0, 0)
 		date, at := workday()
 		s.foldPending(company, date)
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
 		s.sealAll("us-east", company)
 		work := func(employee string, hour int) {
 			s.record(company, employee, punch.In, at(fmt.Sprintf("%02d:00", hour)))
@@ -254,7 +254,7 @@ func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
 			t.Error("the new key does not vouch for the seals from before the revocation")
 		}
 
-		next := timesheet.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
+		next := payperiod.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
 		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
 		s.sealAll("us-east", l.company) // this is the thief
 		if !vouches(retired) || vouches(revoked) {
@@ -277,7 +277,7 @@ func TestNoStatementKeepsAChangeThatWasUndoneBeforeItsFold(t *testing.T) {
 				s.record(company, "ana", punch.In, at("08:00"))
 				out, _ := s.record(company, "ana", punch.Out, at("16:00"))
 				s.rebuild(company, date, date)
-				s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+				s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
 				leaveAt := func(clock string) {
 					_, _, err := s.AddCorrection(s.ctx, foldHome, company, "ana", attendance.Correction{
 						ID: attendance.ID(punch.NewID()), Op: attendance.OpRetime, WorkDate: date, Target: attendance.ID(out.Punch.ID),
@@ -322,7 +322,7 @@ func TestAQueuedFoldHoldsUpNobodyElsesStatement(t *testing.T) {
 			s.rebuild(company, date, date)
 		}
 		work("ana", "08:00", "12:00")
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, timesheet.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
 		s.queueFold(company, "ben", date)
 		s.sealAll("us-east", company)
 		s.wantSeals("us-east", company, "p", "1 statement, 1 closing")

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -206,16 +207,16 @@ func (a *API) me(c *call) (reply, error) {
 	}
 	body := struct {
 		wireDays
-		Totals   wireTotals        `json:"totals"`
-		Requests []timesheet.Entry `json:"requests"`
+		Totals   wireTotals         `json:"totals"`
+		Requests []correction.Entry `json:"requests"`
 
 		Latest []attendance.Stamp `json:"latest_punches,omitzero"`
 		wireOvertimeRequests
-	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []timesheet.Entry{}, nil, co.overtimeRequests(latestSite(&people[0]))}
+	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []correction.Entry{}, nil, co.overtimeRequests(latestSite(&people[0]))}
 	if body.Latest, err = a.latestPunches(c, a.freshness(p)); err != nil {
 		return reply{}, err
 	}
-	q := timesheet.CorrectionQuery{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
+	q := correction.Query{Employee: c.caller.Employee, From: s.From, To: s.To, Limit: maxCorrections}
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		list, err := a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
 		body.Requests = append(body.Requests[:0], list...)

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
 )
@@ -91,7 +90,7 @@ func (a *API) decide(c *call) (reply, error) {
 		Decision string `json:"decision"`
 		Reason   string `json:"reason"`
 	}
-	d := timesheet.Decision{Author: c.caller.Subject}
+	d := correction.Decision{Author: c.caller.Subject}
 	if err := correction.ParseID("id", c.r.PathValue("id"), &d.Correction); err != nil {
 		return reply{}, err
 	}
@@ -144,7 +143,7 @@ func (a *API) corrections(c *call) (reply, error) {
 	if !hasTo {
 		to = attendance.MaxDate
 	}
-	q := timesheet.CorrectionQuery{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: limit + 1, After: after}
+	q := correction.Query{Employee: scope.Employee, From: from, To: to, Waiting: waiting == "1", Limit: limit + 1, After: after}
 	if q.Employee == "" {
 		q.Among = scope.Among // a single employee needs no filter, because her team has been checked above
 	}
@@ -152,12 +151,12 @@ func (a *API) corrections(c *call) (reply, error) {
 }
 
 type wireListedCorrection struct {
-	timesheet.Entry
+	correction.Entry
 	May []change.Deed `json:"may"`
 }
 
-func (a *API) answerCorrections(c *call, q timesheet.CorrectionQuery, limit int) (reply, error) {
-	var list []timesheet.Entry
+func (a *API) answerCorrections(c *call, q correction.Query, limit int) (reply, error) {
+	var list []correction.Entry
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		list, err = a.store.Corrections(c.ctx, region.Name(home), c.caller.Company, q)
 		return err
@@ -174,7 +173,7 @@ func (a *API) answerCorrections(c *call, q timesheet.CorrectionQuery, limit int)
 		body.Next = list[limit-1].ID.String()
 		list = list[:limit]
 	}
-	allowed, err := a.allowedToDecide(c, employeesOf(list, func(e *timesheet.Entry) string { return e.Employee }))
+	allowed, err := a.allowedToDecide(c, employeesOf(list, func(e *correction.Entry) string { return e.Employee }))
 	if err != nil {
 		return reply{}, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -22,7 +23,7 @@ func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
 	}
 	boss, anna := h.as(t, auth.Manager, "boss"), h.as(t, auth.Employee, "anna")
 	first := post(boss, forgotten)
-	entry := mustDecode[timesheet.Entry](t, first.body)
+	entry := mustDecode[correction.Entry](t, first.body)
 	if first.status != 201 || entry.Decision != attendance.Accepted || entry.Author != "boss" || entry.WorkDate.String() != "2026-02-28" ||
 		!entry.At.Equal(time.Date(2026, 2, 28, 16, 5, 0, 0, time.UTC)) {
 		t.Errorf("a manager's correction: %d %s", first.status, first.body)
@@ -35,7 +36,7 @@ func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
 	}
 	request1 := idAt(time.Second)
 	asked := post(anna, correctionBody(request1, `"employee":"anna","op":"void","target":"`+idAt(0)+`","work_date":"2026-02-28"`))
-	if got := mustDecode[timesheet.Entry](t, asked.body); asked.status != 201 || got.Decision != attendance.Requested || got.Author != "anna" {
+	if got := mustDecode[correction.Entry](t, asked.body); asked.status != 201 || got.Decision != attendance.Requested || got.Author != "anna" {
 		t.Errorf("an employee's correction: %d %s", asked.status, asked.body)
 	}
 	for _, tt := range []struct{ authorization, body string }{
@@ -51,13 +52,13 @@ func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
 		}
 	}
 	shift := post(boss, correctionBody(idAt(0), `"op":"shift","source":"gate","from":"2026-02-28T08:00","until":"2026-02-28T12:00","by_seconds":-7200`))
-	if got := mustDecode[timesheet.Entry](t, shift.body); shift.status != 201 || got.Employee != "" || got.BySeconds != -7200 {
+	if got := mustDecode[correction.Entry](t, shift.body); shift.status != 201 || got.Employee != "" || got.BySeconds != -7200 {
 		t.Errorf("a shift of a source: %d %s", shift.status, shift.body)
 	}
 	me := mustDecode[struct {
 		wireDays
 		Totals   wireTotals         `json:"totals"`
-		Requests []timesheet.Entry  `json:"requests"`
+		Requests []correction.Entry `json:"requests"`
 		Latest   []attendance.Stamp `json:"latest_punches"`
 	}](t, h.send(t, request{method: "GET", path: "/v1/me", authorization: anna}).body)
 	if len(me.Requests) != 2 || me.Requests[1].Decision != attendance.Requested {

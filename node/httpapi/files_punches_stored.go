@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
@@ -16,7 +17,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -93,7 +93,7 @@ func (s storedFiles) Recorded(ctx context.Context, days punchfile.Days) (map[str
 
 // Voids implements punchfile.Source.
 func (s storedFiles) Voids(ctx context.Context, from, to attendance.Date, into *undo.Voids) error {
-	var corrections []timesheet.Entry
+	var corrections []correction.Entry
 	var badges []undo.Badge
 	err := s.atHome(ctx, func(home, _ string) (err error) {
 		if corrections, err = s.corrections(ctx, home, from, to); err != nil {
@@ -107,8 +107,8 @@ func (s storedFiles) Voids(ctx context.Context, from, to attendance.Date, into *
 	return err
 }
 
-func (s storedFiles) corrections(ctx context.Context, home string, from, to attendance.Date) (all []timesheet.Entry, _ error) {
-	q := timesheet.CorrectionQuery{From: from, To: to, Limit: comparedPage}
+func (s storedFiles) corrections(ctx context.Context, home string, from, to attendance.Date) (all []correction.Entry, _ error) {
+	q := correction.Query{From: from, To: to, Limit: comparedPage}
 	for len(all) < maxCompared {
 		list, err := s.api.store.Corrections(ctx, region.Name(home), s.call.caller.Company, q)
 		all = append(all, list...)

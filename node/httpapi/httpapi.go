@@ -24,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
@@ -91,7 +92,7 @@ type Deps struct {
 	Store    *crdb.DB
 	Homes    Homes
 	// Corrected is called for each stored correction and decision, so that the affected days are folded again soon.
-	Corrected func(home region.Name, company string, e *timesheet.Entry)
+	Corrected func(home region.Name, company string, e *correction.Entry)
 	// Settle brings days up to date before they are totalled, exported or closed.
 	Settle   func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled
 	Leavers  Leavers

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
@@ -30,7 +31,7 @@ func newWireChange(c *timesheet.Change) wireChange {
 
 // wirePeriod is a period with the completeness of its dates.
 type wirePeriod struct {
-	timesheet.Period
+	payperiod.Period
 	wireComplete
 	RestoredAt string `json:"restored_at,omitempty"`
 }
@@ -78,7 +79,7 @@ func (a *API) setPeriod(c *call) (reply, error) {
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
 		return reply{}, err
 	}
-	p := timesheet.Period{Name: c.r.PathValue("period"), From: w.From, To: w.To, Closed: w.Closed, ChangedBy: c.caller.Subject}
+	p := payperiod.Period{Name: c.r.PathValue("period"), From: w.From, To: w.To, Closed: w.Closed, ChangedBy: c.caller.Subject}
 	if !punch.ValidSource(p.Name) { // all names in a URL path allow the same characters as a source's name
 		return reply{}, punch.InvalidField("period", punch.NameRule)
 	}
@@ -146,7 +147,7 @@ func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err er
 }
 
 // refold folds every day of a period from its punches.
-func (a *API) refold(c *call, home string, p *timesheet.Period) (timesheet.Settled, error) {
+func (a *API) refold(c *call, home string, p *payperiod.Period) (timesheet.Settled, error) {
 	days := timesheet.Settlement{From: p.From, To: p.To, Refold: true}
 	covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience})
 	return covered.Settled, covered.err

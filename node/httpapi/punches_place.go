@@ -2,8 +2,8 @@ package httpapi
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // addPlace answers PUT /v1/me/punches/{id}/place. A phone uses it to add a location that it only obtained after it had
@@ -27,7 +27,7 @@ func (a *API) addPlace(c *call) (reply, error) {
 	}
 	if placed.New {
 		// The place affects the same dates as adding the punch would, so it is reported as such a correction.
-		a.deps.Corrected(placed.Home, key.Company, &timesheet.Entry{Employee: key.Employee, Correction: attendance.Correction{
+		a.deps.Corrected(placed.Home, key.Company, &correction.Entry{Employee: key.Employee, Correction: attendance.Correction{
 			Op: attendance.OpAdd, Decision: attendance.Accepted, At: placed.PunchedAt, WorkDate: attendance.DateOf(placed.PunchedAt.UTC()),
 		}})
 	}

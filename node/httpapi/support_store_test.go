@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -180,7 +181,7 @@ func (s *shop) plugIn(_ *Config, d *Deps) {
 	d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
 		return timesheet.Settled{Done: true}
 	}
-	d.Corrected = func(_ region.Name, _ string, e *timesheet.Entry) {
+	d.Corrected = func(_ region.Name, _ string, e *correction.Entry) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.told = append(s.told, e.Decision)

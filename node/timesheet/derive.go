@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -201,8 +202,8 @@ func decodeDay(document string) (day attendance.Day, err error) {
 // closed reports whether a date lies in a closed period.
 func (s *Sheet) closed(d attendance.Date) bool { return s.periodOn(d, true) != nil }
 
-func (s *Sheet) periodOn(d attendance.Date, closed bool) *Period {
-	i := slices.IndexFunc(s.Periods, func(p Period) bool { return p.Closed == closed && p.From <= d && d <= p.To })
+func (s *Sheet) periodOn(d attendance.Date, closed bool) *payperiod.Period {
+	i := slices.IndexFunc(s.Periods, func(p payperiod.Period) bool { return p.Closed == closed && p.From <= d && d <= p.To })
 	if i < 0 {
 		return nil
 	}

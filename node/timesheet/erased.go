@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 )
 
 // Anonymous reduces the document of a change to its totals, for an employee who is being erased. The argument employee
@@ -89,7 +90,7 @@ func CountsFor(holdings []Holding, id, employee string, end time.Time) (list []T
 
 // KeptFrom returns the first date that is kept under a retention of so many months. No date of an open period is deleted,
 // and a closed period is deleted only as a whole, because a part of it would have a different total.
-func KeptFrom(today attendance.Date, months int, periods []Period) attendance.Date {
+func KeptFrom(today attendance.Date, months int, periods []payperiod.Period) attendance.Date {
 	first := attendance.DateOf(today.Time().AddDate(0, -months, 0))
 	for _, p := range periods {
 		if !p.Closed {

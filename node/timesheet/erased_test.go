@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -103,17 +104,17 @@ func TestKeptFromLeavesPeriodsWhole(t *testing.T) {
 		}
 		return d
 	}
-	period := func(from, to string, closed bool) Period {
-		return Period{From: date(from), To: date(to), Closed: closed}
+	period := func(from, to string, closed bool) payperiod.Period {
+		return payperiod.Period{From: date(from), To: date(to), Closed: closed}
 	}
 	for _, c := range []struct {
 		name, want string
-		periods    []Period
+		periods    []payperiod.Period
 	}{
 		{"no period", "2024-03-15", nil},
-		{"the middle of a closed period", "2024-03-01", []Period{period("2024-03-01", "2024-03-31", true), period("2024-02-01", "2024-02-29", true)}},
-		{"an open period long ago", "2023-05-01", []Period{period("2023-05-01", "2023-05-31", false), period("2024-03-01", "2024-03-31", true)}},
-		{"an open period of today", "2024-03-15", []Period{period("2026-03-01", "2026-03-31", false)}},
+		{"the middle of a closed period", "2024-03-01", []payperiod.Period{period("2024-03-01", "2024-03-31", true), period("2024-02-01", "2024-02-29", true)}},
+		{"an open period long ago", "2023-05-01", []payperiod.Period{period("2023-05-01", "2023-05-31", false), period("2024-03-01", "2024-03-31", true)}},
+		{"an open period of today", "2024-03-15", []payperiod.Period{period("2026-03-01", "2026-03-31", false)}},
 	} {
 		if got := KeptFrom(date("2026-03-15"), 24, c.periods); got != date(c.want) {
 			t.Errorf("%s: kept from %s, want %s", c.name, got, c.want)

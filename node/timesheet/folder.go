@@ -9,6 +9,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/node/internal/routine"
@@ -173,7 +174,7 @@ func (f *Folder) maybeWritten(p *punch.Punch, err error, now time.Time) {
 // Corrected queues the folds for a correction or a decision after its commit, so that its days are updated as quickly as
 // those of a punch. A correction that concerns all employees or a long range of dates is not queued. The sweep finds it
 // in the table pending.
-func (f *Folder) Corrected(home region.Name, company string, e *Entry) {
+func (f *Folder) Corrected(home region.Name, company string, e *correction.Entry) {
 	from, to := e.Dates()
 	if (e.Decision != attendance.Accepted && !e.DecidesTime()) || e.Employee == "" || to-from > affectedForward {
 		return

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -46,7 +47,7 @@ func TestACorrectionIsFoldedWithinSeconds(t *testing.T) {
 		n := startNode(t, m, nil)
 		defer n.close()
 		m.commit(other, "anna", punch.In, time.Now().Add(-time.Hour))
-		e := Entry{Employee: "anna", Correction: attendance.Correction{
+		e := correction.Entry{Employee: "anna", Correction: attendance.Correction{
 			ID: attendance.ID(punch.NewID()), Op: attendance.OpAdd, Kind: punch.Out, At: time.Now(), WorkDate: dateNow(), Decision: attendance.Requested, MadeAt: time.Now(),
 		}}
 		n.Corrected("eu-west", other, &e)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -128,7 +129,7 @@ func (w *world) act() {
 	case "close":
 		if len(c.periods) == 0 && rapid.IntRange(0, 3).Draw(w.t, "closes") == 0 {
 			first := attendance.DateOf(w.instant("period"))
-			c.periods = []Period{{Name: "p", From: first, To: first + 1, Closed: true}}
+			c.periods = []payperiod.Period{{Name: "p", From: first, To: first + 1, Closed: true}}
 		}
 	}
 }

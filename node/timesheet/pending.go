@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
 )
@@ -259,13 +260,13 @@ func (s *sweeper) oldClosedDates(ctx context.Context, page []touch, today attend
 
 // periodsOf reads the periods of some companies. Every sheet that is only looked at includes all periods of its company, so
 // the smallest possible one is requested.
-func (s *sweeper) periodsOf(ctx context.Context, companies []string, today attendance.Date) (map[string][]Period, error) {
+func (s *sweeper) periodsOf(ctx context.Context, companies []string, today attendance.Date) (map[string][]payperiod.Period, error) {
 	var work []Work
 	for _, company := range companies {
 		work = append(work, Work{Company: company, Spans: []Span{{Employee: "anyone", From: today, To: today}}})
 	}
 	sheets, err := s.w.f.deps.Store.LookAtAll(ctx, s.w.home, work, s.w.f.holdRules().version)
-	periods := make(map[string][]Period)
+	periods := make(map[string][]payperiod.Period)
 	for i := range sheets {
 		periods[sheets[i].Company] = sheets[i].Periods
 	}

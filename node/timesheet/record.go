@@ -4,9 +4,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
-	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -56,7 +55,7 @@ type Sheet struct {
 	Days         map[DayKey]Stored
 	// Adjusted holds the document of the latest adjustment of a day that has one.
 	Adjusted map[DayKey]string
-	Periods  []Period
+	Periods  []payperiod.Period
 	rules    *attendance.Rules // compiled, during a fold
 	purpose
 }
@@ -82,16 +81,6 @@ type Row struct {
 	attendance.Timeline
 	Fill        bool      // copied from Work.Fill
 	NewestPunch time.Time // when the latest of its punches was recorded, or its badge became known
-}
-
-// Period is a span of dates that payroll closes as a whole.
-type Period struct {
-	Name      string          `json:"period"`
-	From      attendance.Date `json:"from"`
-	To        attendance.Date `json:"to"`
-	Closed    bool            `json:"closed"`
-	ChangedBy string          `json:"changed_by"`
-	ChangedAt time.Time       `json:"changed_at"`
 }
 
 // Adjustment is the amount by which a day has changed since its period was closed. It is paid in the period that contains
@@ -143,36 +132,6 @@ type Change struct {
 	MadeAt   time.Time
 }
 
-// Decision is a manager's answer to a correction that an employee has requested. There is one for each correction, and it
-// is never changed. A manager who was wrong voids the correction by another one.
-type Decision struct {
-	Correction attendance.ID       `json:"correction"`
-	Decision   attendance.Decision `json:"decision"` // accepted or refused
-	Reason     string              `json:"reason"`
-	Author     string              `json:"author"`
-	MadeAt     time.Time           `json:"made_at"` // by the server
-}
-
-// Entry is a correction with its employee. An empty Employee means all employees of the company, which is used for the
-// time shift of a source.
-type Entry struct {
-	Employee string `json:"employee,omitempty"`
-	attendance.Correction
-	// Decided is the decision, nil while a request waits and for corrections that needed none. The correction carries the
-	// state that follows from it. An accepted request applies at the time of its decision.
-	Decided *Decision `json:"decided,omitempty"`
-}
-
-// CorrectionQuery selects corrections.
-type CorrectionQuery struct {
-	Employee string // empty: of all employees
-	Among    board.Selection
-	From, To attendance.Date
-	Waiting  bool // only requests without a decision
-	Limit    int
-	After    attendance.ID // the last correction of the page before; zero for the first page
-}
-
 // Due names a day that needs a fold, usually because the passing of time may have changed it.
 type Due struct {
 	Company string
@@ -186,44 +145,4 @@ type Pending struct {
 	Employee string // empty: every employee
 	From, To attendance.Date
 	Mark     [16]byte // changes whenever work is added, so that a row with new work is not deleted
-}
-
-// Validate names the field that is wrong.
-func (p *Period) Validate() error {
-	switch {
-	case p.Name == "" || len(p.Name) > 64:
-		return punch.InvalidField("period", "must have 1 to 64 bytes, has %d", len(p.Name))
-	case p.From < attendance.MinDate || p.To > attendance.MaxDate || p.From > p.To:
-		return punch.InvalidField("from", "must be a date that is not after to; is %s, and to is %s", p.From, p.To)
-	case p.To-p.From >= longestPeriod:
-		return punch.InvalidField("to", "must lie within %d days of from", longestPeriod)
-	}
-	return nil
-}
-
-// longestPeriod is a year with a day to spare. A longer span is a mistake in typing.
-const longestPeriod attendance.Date = 367
-
-// Dates returns the dates whose punches a correction can change.
-func (e *Entry) Dates() (from, to attendance.Date) {
-	from = e.WorkDate
-	to = e.WorkDate
-	include := func(t time.Time) {
-		if !t.IsZero() {
-			d := attendance.DateOf(t.UTC())
-			from = min(from, d)
-			to = max(to, d)
-		}
-	}
-	include(e.At)
-	if e.Target != (attendance.ID{}) {
-		include(punch.ID(e.Target).Day())
-	}
-	if e.Op == attendance.OpShift {
-		by := time.Duration(e.BySeconds) * time.Second
-		for _, t := range []time.Time{e.From, e.Until, e.From.Add(by), e.Until.Add(by)} {
-			include(t)
-		}
-	}
-	return max(from, attendance.MinDate), min(to, attendance.MaxDate)
 }

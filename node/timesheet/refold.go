@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
@@ -212,7 +213,7 @@ func (s *sweeper) prepareRefold(now time.Time) func(*Sheet, storedrules.Compiled
 	}
 }
 
-func postponeClosed(position *refold.Position, periods []Period) {
+func postponeClosed(position *refold.Position, periods []payperiod.Period) {
 	for _, period := range periods {
 		if period.Closed {
 			position.Postpone(checked.Dates{From: period.From, To: period.To})

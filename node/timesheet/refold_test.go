@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -21,7 +22,7 @@ type upgraded struct {
 	m       *modelStore
 	name    string
 	first   attendance.Date
-	closed  Period
+	closed  payperiod.Period
 	rebuilt map[DayKey]Stored
 }
 
@@ -48,8 +49,8 @@ func newUpgraded(t *testing.T, people int, dates attendance.Date, prepare ...fun
 	for key := range u.days {
 		u.foldAsOlder(key)
 	}
-	u.closed = Period{Name: "paid", From: u.first + 10, To: u.first + 39, Closed: true}
-	u.periods = []Period{u.closed}
+	u.closed = payperiod.Period{Name: "paid", From: u.first + 10, To: u.first + 39, Closed: true}
+	u.periods = []payperiod.Period{u.closed}
 	return u
 }
 
@@ -289,7 +290,7 @@ func TestAPeriodThatHasJustEndedWaitsToo(t *testing.T) {
 			m.employee(company, "0").known = true
 			m.employee(company, "0").assignments = []attendance.Assignment{{From: schedule.EffectiveFrom, Schedule: "daily"}}
 		})
-		u.periods = []Period{{Name: "paid", From: u.first, To: dateNow() - 2, Closed: true}}
+		u.periods = []payperiod.Period{{Name: "paid", From: u.first, To: dateNow() - 2, Closed: true}}
 		u.pending = []Pending{{Company: u.name, From: attendance.MinDate, To: attendance.MaxDate}}
 		defer u.start(nil).close()
 		time.Sleep(10 * time.Minute)
@@ -311,7 +312,7 @@ func TestAPeriodThatTheOlderReleaseClosesLaterIsFoldedAgain(t *testing.T) {
 			u.m.commit(u.name, key.Employee, kind, key.Date.Time().Add(at))
 		}
 		u.m.mu.Lock()
-		u.periods = []Period{{Name: "paid", From: key.Date, To: key.Date, Closed: true}}
+		u.periods = []payperiod.Period{{Name: "paid", From: key.Date, To: key.Date, Closed: true}}
 		sheet := u.m.sheet(Work{Company: u.name, Spans: []Span{{key.Employee, key.Date, key.Date}}}, func(string) string { return "" })
 		rules, _ := attendance.NewRules(*sheet.RuleSet)
 		stored := u.days[key]

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
@@ -45,7 +46,7 @@ type SettleStore interface {
 	LookWithPending(ctx context.Context, home string, work Work, neighbours bool) (Sheet, []checked.Doubt, error)
 	// FlexitimeAccounts and Periods tell which earlier days a balance includes.
 	FlexitimeAccounts(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error)
-	Periods(ctx context.Context, home region.Name, company string) ([]Period, error)
+	Periods(ctx context.Context, home region.Name, company string) ([]payperiod.Period, error)
 }
 
 // settleDays bounds the days that one step compares. It is enough for a full page of monthly totals.
@@ -255,7 +256,7 @@ func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []chec
 
 // PaidFrom returns the earliest date whose hours are likely to be paid in a range that begins on first. If a closed
 // period ends just before first, that is the period's first date, because late changes to the period are booked on first.
-func PaidFrom(first attendance.Date, periods []Period) attendance.Date {
+func PaidFrom(first attendance.Date, periods []payperiod.Period) attendance.Date {
 	s := Sheet{Periods: periods}
 	if p := s.periodOn(first-1, true); p != nil && !s.closed(first) {
 		return p.From

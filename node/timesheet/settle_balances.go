@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
 
@@ -72,12 +73,12 @@ func (s *settling) accounts(ctx context.Context, q ledger.FlexitimeQuery) (all [
 }
 
 // openSpans returns the dates outside closed periods, in spans of at most a year.
-func openSpans(from, to attendance.Date, periods []Period) (spans []Span) {
+func openSpans(from, to attendance.Date, periods []payperiod.Period) (spans []Span) {
 	s := Sheet{Periods: periods}
 	for d := from; d <= to; d++ {
 		switch last := len(spans) - 1; {
 		case s.closed(d):
-		case last >= 0 && spans[last].To == d-1 && d-spans[last].From < longestPeriod:
+		case last >= 0 && spans[last].To == d-1 && d-spans[last].From < payperiod.Longest:
 			spans[last].To = d
 		default:
 			spans = append(spans, Span{From: d, To: d})

@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -46,7 +47,9 @@ func (*modelStore) FlexitimeAccounts(context.Context, string, ledger.FlexitimeQu
 	return nil, nil
 }
 
-func (*modelStore) Periods(context.Context, region.Name, string) ([]Period, error) { return nil, nil }
+func (*modelStore) Periods(context.Context, region.Name, string) ([]payperiod.Period, error) {
+	return nil, nil
+}
 
 func TestALongSettlementGoesOnAndAnswersTheNextRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -119,7 +122,7 @@ func TestASettlementChecksTheWeekOfThePresentRules(t *testing.T) {
 		"nothing":         func(*modelCompany) {},
 		"Tuesday weeks":   func(c *modelCompany) { c.rules.Settings[0].WeekStart = attendance.Weekday(time.Tuesday) },
 		"recent settings": func(c *modelCompany) { c.rules.Settings[0].EffectiveFrom = monday - 6 },
-		"a closed period": func(c *modelCompany) { c.periods = []Period{{From: monday, To: monday, Closed: true}} },
+		"a closed period": func(c *modelCompany) { c.periods = []payperiod.Period{{From: monday, To: monday, Closed: true}} },
 	} {
 		m := newModel("acme")
 		c := m.companies["acme"]

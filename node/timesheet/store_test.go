@@ -19,6 +19,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/punch"
@@ -44,7 +45,7 @@ type modelCompany struct {
 	rules     attendance.RuleSet
 	employees map[string]*modelEmployee
 	shared    []attendance.Correction
-	periods   []Period
+	periods   []payperiod.Period
 	days      map[DayKey]Stored
 	adjusted  map[DayKey][]string
 	changes   []Change

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -260,7 +261,7 @@ func TestAnotherReleaseFoldsOldDaysAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		c := m.companies[acme]
-		c.periods = []Period{{Name: "p", From: paid, To: paid, Closed: true}}
+		c.periods = []payperiod.Period{{Name: "p", From: paid, To: paid, Closed: true}}
 		foldedBy := func(version int) {
 			for key, stored := range c.days {
 				day, _ := decodeDay(stored.Document)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -31,7 +32,7 @@ func TestAnOlderZoneTableLeavesAClosedRunAlone(t *testing.T) {
 		day := attendance.Fold(timeline, rules, now)[0]
 		day.Inputs.ZoneVersion = "2099a"
 		sheet := &Sheet{
-			Rows: []Row{{Timeline: timeline}}, Periods: []Period{{Name: "december", From: date - 13, To: date + 17, Closed: true}},
+			Rows: []Row{{Timeline: timeline}}, Periods: []payperiod.Period{{Name: "december", From: date - 13, To: date + 17, Closed: true}},
 			Days: map[DayKey]Stored{{"ana", date}: {Document: encode(&day), Inputs: day.Inputs}}, purpose: purpose{exact: true},
 		}
 

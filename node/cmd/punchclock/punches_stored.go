@@ -11,10 +11,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -59,10 +59,10 @@ func (s *service) checkReach(ctx context.Context) error {
 
 // storedPage is a page of corrections, of badges or of the records of imports.
 type storedPage struct {
-	Corrections []timesheet.Entry `json:"corrections"`
-	Badges      []undo.Badge      `json:"entries"`
-	Records     []*undo.Record    `json:"records"`
-	Next        string            `json:"next"`
+	Corrections []correction.Entry `json:"corrections"`
+	Badges      []undo.Badge       `json:"entries"`
+	Records     []*undo.Record     `json:"records"`
+	Next        string             `json:"next"`
 }
 
 // eachPage visits the pages of a list. cursor names the parameter that continues it.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // correctionOutcome is what became of a punch.
@@ -38,7 +38,7 @@ func (in *punchImport) apply(ctx context.Context, step undo.Step) (correctionOut
 	}
 	outcome := corrected
 	for _, c := range step.Corrections {
-		var stored timesheet.Entry
+		var stored correction.Entry
 		if err := in.api.Call(ctx, http.MethodPost, "/v1/corrections", c, &stored); err != nil {
 			return neededNoCorrection, err
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -126,7 +127,7 @@ func about(c *timesheet.Change) string {
 	case timesheet.ChangeDay:
 		return fmt.Sprintf("%s of %s counts it", c.WorkDate, c.Employee)
 	case timesheet.ChangeCorrection, timesheet.ChangeDecision:
-		var e timesheet.Entry
+		var e correction.Entry
 		if json.Unmarshal([]byte(c.Document), &e) == nil && e.Op != "" {
 			return fmt.Sprintf("%s %q by %s (%s): %s", c.Kind, e.Op, e.Author, e.Correction.Decision, e.Reason)
 		}

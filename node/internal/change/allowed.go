@@ -7,10 +7,10 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Deed is something that a list offers to do with one of its rows. The API shows these values in the member "may".
@@ -81,7 +81,7 @@ func (a *Allowed) Person(employee string) []Deed {
 }
 
 // Correction returns what the actor may do with a correction.
-func (a *Allowed) Correction(e *timesheet.Entry) []Deed {
+func (a *Allowed) Correction(e *correction.Entry) []Deed {
 	switch {
 	case e.Decision != attendance.Requested || !a.reaches(CorrectionDecision{}, e.Employee):
 		return nil

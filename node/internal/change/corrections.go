@@ -12,7 +12,7 @@ import (
 // Correction adds a correction to an employee's day or, if Employee is empty, shifts the times of a source's punches. Its
 // Decision says what the caller asks for. If that is Accepted but the actor may not approve the correction, it is stored
 // as a request instead. MadeAt is set under the company's lock, because corrections apply in the order of that time.
-type Correction timesheet.Entry
+type Correction correction.Entry
 
 func (c Correction) needs() (Needs, error) {
 	n := Needs{Correction: c.ID, OpenRequestsOf: &c.Employee}
@@ -53,7 +53,7 @@ func (c Correction) decide(d *decision) error {
 		}
 	}
 	c.MadeAt = d.stored.Now
-	d.plan.Correction = timesheet.Entry(c)
+	d.plan.Correction = correction.Entry(c)
 	d.next.Corrections[c.ID] = d.plan.Correction
 	return nil
 }
@@ -80,14 +80,14 @@ func (d *decision) mayApproveCorrection(employee string) bool {
 
 // CorrectionDecision accepts or refuses a requested correction. A manager may not accept her own request, but she may
 // refuse it, which is how she withdraws it.
-type CorrectionDecision timesheet.Decision
+type CorrectionDecision correction.Decision
 
 func (c CorrectionDecision) needs() (Needs, error) {
 	n := Needs{Correction: c.Correction}
 	if c.Decision == attendance.Accepted {
 		n.Targets = &c.Correction
 	}
-	return n, correction.ValidateDecision((*timesheet.Decision)(&c))
+	return n, correction.ValidateDecision((*correction.Decision)(&c))
 }
 
 func (c CorrectionDecision) decide(d *decision) error {
@@ -102,7 +102,7 @@ func (c CorrectionDecision) decide(d *decision) error {
 		return refuse(punch.Forbidden, "id", "this request is your own or that of the manager who enrolled you; "+
 			"another manager must accept it, unless the company turns on the setting self_approval")
 	}
-	decided := timesheet.Decision(c)
+	decided := correction.Decision(c)
 	replayed, err := correction.CheckDecision(&entry, &decided)
 	if err != nil {
 		return err
@@ -118,7 +118,7 @@ func (c CorrectionDecision) decide(d *decision) error {
 
 // correctionChanged puts a new correction, or the decision about one, into the feed and the audit log. Only an accepted
 // correction changes a day, or a request for overtime.
-func (d *decision) correctionChanged(id attendance.ID, old, next *timesheet.Entry) {
+func (d *decision) correctionChanged(id attendance.ID, old, next *correction.Entry) {
 	kind := timesheet.ChangeCorrection
 	if old != nil {
 		kind = timesheet.ChangeDecision

@@ -7,8 +7,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // The callers of these tests. Ben and Lea are in the team bar, and Mia and Kim in the kitchen.
@@ -56,8 +56,8 @@ func idOf(n int) attendance.ID {
 
 var firstID, secondID, thirdID = idOf(1), idOf(2), idOf(3)
 
-func forgottenOut(employee string, state attendance.Decision) timesheet.Entry {
-	return timesheet.Entry{Employee: employee, Correction: attendance.Correction{
+func forgottenOut(employee string, state attendance.Decision) correction.Entry {
+	return correction.Entry{Employee: employee, Correction: attendance.Correction{
 		ID: firstID, Op: attendance.OpAdd, Kind: punch.Out, At: now.AddDate(0, 0, -2), WorkDate: today - 2, Reason: "forgot", Author: "x", Decision: state,
 	}}
 }
@@ -185,8 +185,8 @@ func TestOnlyRequestsCountTowardsTheLimitOfWaitingOnes(t *testing.T) {
 }
 
 func TestAVoidFoldsTheDatesOfWhatItCancelsAndRevives(t *testing.T) {
-	void := func(id, target attendance.ID, date attendance.Date) timesheet.Entry {
-		return timesheet.Entry{Employee: "ben", Correction: attendance.Correction{
+	void := func(id, target attendance.ID, date attendance.Date) correction.Entry {
+		return correction.Entry{Employee: "ben", Correction: attendance.Correction{
 			ID: id, Op: attendance.OpVoid, Target: target, WorkDate: date, Reason: "wrong", Author: "mia", Decision: attendance.Accepted,
 		}}
 	}

@@ -14,7 +14,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -90,9 +92,9 @@ type Needs struct {
 
 	Periods bool
 	// Closing asks for all that can still change the days of a period, which is Facts.Unsettled.
-	Closing *timesheet.Period
+	Closing *payperiod.Period
 	// Reopening asks whether a day of a period has an adjustment, and for Facts.Unsettled.FoldsPending alone.
-	Reopening *timesheet.Period
+	Reopening *payperiod.Period
 	SignOffs  RunPeople
 }
 
@@ -178,8 +180,8 @@ type Records struct {
 	Documents   map[DocumentKey]jsontext.Value
 	Entries     map[EntryKey]ledger.Entry
 	Rota        map[rota.Key]rota.Document
-	Corrections map[attendance.ID]timesheet.Entry
-	Periods     map[string]timesheet.Period // by name
+	Corrections map[attendance.ID]correction.Entry
+	Periods     map[string]payperiod.Period // by name
 	Grants      map[string]access.Grant     // by employee
 	SignOffs    map[SignOffKey]payroll.SignOff
 	Wages       map[string]wages.Rates   // by employee

@@ -39,7 +39,7 @@ func (c ImportParts) needs() (n Needs, err error) {
 }
 
 func (c ImportParts) decide(d *decision) error {
-	voids := make(map[string][]timesheet.Entry)
+	voids := make(map[string][]correction.Entry)
 	for entry := range maps.Values(d.stored.Corrections) {
 		voids[entry.Employee] = append(voids[entry.Employee], entry)
 	}
@@ -83,7 +83,7 @@ func (d *decision) earlierOutcome(part *undo.Part) (outcome roster.Outcome, isDo
 	return outcome, true
 }
 
-func (d *decision) addVoids(part *undo.Part, requests *int) (added []timesheet.Entry, err error) {
+func (d *decision) addVoids(part *undo.Part, requests *int) (added []correction.Entry, err error) {
 	for i := range part.Corrections {
 		entry := part.Corrections[i].Entry()
 		entry.Author = d.By.Subject

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
@@ -19,7 +20,7 @@ import (
 // Period declares a pay period, closes it or opens it again. Its dates never change, and no two periods share a date.
 // Folds take the same lock as changes, so a fold either sees the period as open or leaves its days alone.
 type Period struct {
-	timesheet.Period
+	payperiod.Period
 	// Before a closing, its caller folds all days of the period again, and Settled is the result. Sources are the company's
 	// devices as they were at the time At, before that fold began. A device that reports later may have delivered punches
 	// that the fold has missed, so later reports must not make the period complete.
@@ -37,7 +38,7 @@ type Period struct {
 
 // PeriodResult is the period after a Period change, with what the change has found out about it.
 type PeriodResult struct {
-	timesheet.Period
+	payperiod.Period
 	Completeness days.Completeness
 	Document     string // stored with the period
 	Reopened     bool
@@ -105,7 +106,7 @@ func (p Period) judge(d *decision, closedAlready bool) error {
 	return err
 }
 
-func (p Period) checkDates(stored map[string]timesheet.Period) error {
+func (p Period) checkDates(stored map[string]payperiod.Period) error {
 	for _, other := range inDateOrder(stored) {
 		switch {
 		case other.Name == p.Name && (other.From != p.From || other.To != p.To):
@@ -117,13 +118,13 @@ func (p Period) checkDates(stored map[string]timesheet.Period) error {
 	return nil
 }
 
-func inDateOrder(periods map[string]timesheet.Period) []timesheet.Period {
-	return slices.SortedFunc(maps.Values(periods), func(a, b timesheet.Period) int { return cmp.Compare(a.From, b.From) })
+func inDateOrder(periods map[string]payperiod.Period) []payperiod.Period {
+	return slices.SortedFunc(maps.Values(periods), func(a, b payperiod.Period) int { return cmp.Compare(a.From, b.From) })
 }
 
 // periodChanged puts a period into the feed and the audit log. Reopening a period also queues all its dates to be folded
 // again, because changes that did not alter its totals never reached its days while it was closed.
-func (d *decision) periodChanged(name string, old, next *timesheet.Period) {
+func (d *decision) periodChanged(name string, old, next *payperiod.Period) {
 	state := "open"
 	if next.Closed {
 		state = "closed"

@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -48,7 +49,7 @@ func TestAPeriodWaitsForItsLastNightAndItsFolds(t *testing.T) {
 			f.Defaults = attendance.DefaultSettings("Europe/Berlin")
 			f.Unsettled = c.unsettled
 			february := Period{
-				Period: timesheet.Period{Name: "2026-02", From: last - 27, To: last, Closed: true}, At: f.Now,
+				Period: payperiod.Period{Name: "2026-02", From: last - 27, To: last, Closed: true}, At: f.Now,
 				Settled: timesheet.Settled{Done: true}, Sources: []board.Source{{Name: "gate", LastContact: c.heard}},
 			}
 			plan, err := Decide(&Request{By: asPayroll}, f, february)

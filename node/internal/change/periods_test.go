@@ -6,12 +6,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func lastWeek(closed bool) Period {
-	return Period{Period: timesheet.Period{Name: "week", From: today - 14, To: today - 8, Closed: closed}, Settled: timesheet.Settled{Done: true}, At: now}
+	return Period{Period: payperiod.Period{Name: "week", From: today - 14, To: today - 8, Closed: closed}, Settled: timesheet.Settled{Done: true}, At: now}
 }
 
 func TestWhatAClosingWaitsFor(t *testing.T) {

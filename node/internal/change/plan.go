@@ -9,6 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -47,8 +49,8 @@ type Plan struct {
 
 	// Changed corrections and pay periods.
 
-	Corrections []Delta[attendance.ID, timesheet.Entry]
-	Periods     []Delta[string, timesheet.Period]
+	Corrections []Delta[attendance.ID, correction.Entry]
+	Periods     []Delta[string, payperiod.Period]
 	SignOffs    []Delta[SignOffKey, payroll.SignOff]
 
 	// Changed wages.
@@ -77,7 +79,7 @@ type Plan struct {
 	Drafted    bool             // set by ImportedShifts if it stores drafts
 	Request    leave.Request    // set by a LeaveRequest or a LeaveDecision
 	Unearned   ledger.Quantity  // set by a BalanceEntry that pays out leave which is not earned yet
-	Correction timesheet.Entry  // set by a Correction or a CorrectionDecision
+	Correction correction.Entry // set by a Correction or a CorrectionDecision
 	Period     PeriodResult     // set by a Period
 	Layouts    payroll.Layouts  // set by a Layout, to all of the company's layouts
 }

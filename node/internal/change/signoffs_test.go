@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func signingOf(employee, seen, current string) SignOff {
@@ -17,7 +17,7 @@ func signingOf(employee, seen, current string) SignOff {
 }
 
 func TestWhoMaySignOffAndWithdraw(t *testing.T) {
-	closed := func(f *Facts) { f.Periods["p"] = timesheet.Period{From: today - 1, To: today, Closed: true} }
+	closed := func(f *Facts) { f.Periods["p"] = payperiod.Period{From: today - 1, To: today, Closed: true} }
 	for name, c := range map[string]struct {
 		by       access.Actor
 		employee string

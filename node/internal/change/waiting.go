@@ -54,7 +54,7 @@ func (d *decision) decideTime(decided *inbox.Decision, seen inbox.Seen) roster.O
 		return roster.Outcome{Err: inbox.Requested}
 	}
 	for _, c := range decided.Corrections(&day, d.stored.Now) {
-		d.next.Corrections[c.ID] = timesheet.Entry{Employee: seen.Employee, Correction: c}
+		d.next.Corrections[c.ID] = correction.Entry{Employee: seen.Employee, Correction: c}
 	}
 	return roster.Outcome{State: roster.Created}
 }

@@ -8,6 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/change/history"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -16,8 +18,8 @@ import (
 // Explanation explains one day of one employee.
 type Explanation struct {
 	attendance.Explanation
-	Decisions     []timesheet.Decision `json:"decisions"`
-	WorkedRounded int64                `json:"worked_rounded_seconds"`
+	Decisions     []correction.Decision `json:"decisions"`
+	WorkedRounded int64                 `json:"worked_rounded_seconds"`
 	// ClosedRounded is the rounded worked time with which the day's pay period was closed. It is nil in an open period.
 	ClosedRounded *int64 `json:"closed_rounded_seconds,omitzero"`
 	// Erased means that the punches are gone, so the explanation holds only the stored day.
@@ -58,7 +60,7 @@ func Explain(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Exp
 	}
 	r.Workplace = namesOn(sheet.RuleSet, key.Date)
 	r.WorkedRounded = summary.OfDay(&r.Day).WorkedRounded
-	if slices.ContainsFunc(sheet.Periods, func(p timesheet.Period) bool { return p.Closed && p.From <= key.Date && key.Date <= p.To }) {
+	if slices.ContainsFunc(sheet.Periods, func(p payperiod.Period) bool { return p.Closed && p.From <= key.Date && key.Date <= p.To }) {
 		r.ClosedRounded = new(summary.OfDay(&stored).WorkedRounded)
 	}
 	return r, nil

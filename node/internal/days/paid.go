@@ -2,11 +2,12 @@ package days
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // FirstOpen returns the date that follows every closed period, or the beginning of an earlier period that is still open.
-func FirstOpen(periods []timesheet.Period) attendance.Date {
+func FirstOpen(periods []payperiod.Period) attendance.Date {
 	first := attendance.MinDate + 1
 	for _, p := range periods {
 		if p.Closed {
@@ -23,7 +24,7 @@ func FirstOpen(periods []timesheet.Period) attendance.Date {
 
 // PaidFrom returns the earliest date whose hours are likely to be paid in a range. Late changes to a closed period are paid as
 // adjustments on the open date that follows it, so a range that has such a date depends on the whole period.
-func PaidFrom(from, to attendance.Date, periods []timesheet.Period) attendance.Date {
+func PaidFrom(from, to attendance.Date, periods []payperiod.Period) attendance.Date {
 	earliest := from
 	for _, p := range periods {
 		if p.Closed && from <= p.To+1 && p.To+1 <= to {

@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/routine"
@@ -36,7 +37,7 @@ type Export struct {
 	// Settings are all versions of the company's settings, in date order. They supply the names of sites and jobs.
 	Settings []attendance.Settings
 	// Periods are the company's pay periods.
-	Periods []timesheet.Period
+	Periods []payperiod.Period
 	// People reads the page of people after an employee id, and reports whether more follow.
 	People func(after string, limit int) ([]board.Person, bool, error)
 	// Payouts are those whose dates lie in the period.
@@ -54,7 +55,7 @@ type Export struct {
 // Closed reports whether all these dates lie in closed periods, whose hours no fold changes.
 func (r *Export) Closed(from, to attendance.Date) bool {
 	for from <= to {
-		i := slices.IndexFunc(r.Periods, func(p timesheet.Period) bool { return p.Closed && p.From <= from && from <= p.To })
+		i := slices.IndexFunc(r.Periods, func(p payperiod.Period) bool { return p.Closed && p.From <= from && from <= p.To })
 		if i < 0 {
 			return false
 		}

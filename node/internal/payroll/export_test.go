@@ -18,9 +18,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var march = attendance.DateOf(time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC))
@@ -254,7 +254,7 @@ func TestClosedDaysCannotChange(t *testing.T) {
 		}
 	})
 	for _, closed := range []bool{false, true} {
-		r.Periods = []timesheet.Period{{From: march, To: march + 6, Closed: true}, {From: march + 7, To: r.To, Closed: closed}}
+		r.Periods = []payperiod.Period{{From: march, To: march + 6, Closed: true}, {From: march + 7, To: r.To, Closed: closed}}
 		if text, complete := csvOf(t, r, nil); complete != closed || r.Closed(r.From, r.To) != closed {
 			t.Errorf("the second period is closed: %t, but the export is complete: %t\n%s", closed, complete, text)
 		}

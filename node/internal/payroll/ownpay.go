@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -49,7 +50,7 @@ type Review struct {
 	Run     Run
 	End     time.Time // when the run's last shift can end
 	Zone    *time.Location
-	Periods []timesheet.Period
+	Periods []payperiod.Period
 	// Adjusted has, by employee, the first and the last closed date that the run adjusts. The store fills it in.
 	Adjusted map[string]timesheet.Span
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 )
 
 // A run is stored, as a timesheet.Period, only once it is declared or closed. All other runs are computed from the
@@ -40,12 +40,12 @@ type Run struct {
 type Calendar struct {
 	settings.PayPeriod
 	WeekStart time.Weekday
-	Stored    []timesheet.Period
+	Stored    []payperiod.Period
 	Today     attendance.Date
 }
 
 // RunOf returns the run of a period, which is either Closed or Open, whatever the date is.
-func RunOf(p timesheet.Period) Run {
+func RunOf(p payperiod.Period) Run {
 	r := Run{Period: p.Name, From: p.From, To: p.To, State: Open}
 	if p.Closed {
 		r.State = Closed
@@ -91,10 +91,10 @@ func (c *Calendar) First(worked attendance.Date) attendance.Date {
 // Skipped reports whether the run before r is still open although an earlier run is closed. Adjustments are booked on the
 // first open date, so they would then collect in a run that nobody pays.
 func (c *Calendar) Skipped(r Run) bool {
-	return slices.ContainsFunc(c.Stored, func(p timesheet.Period) bool { return p.Closed && p.To < r.From }) && !c.period(r.From-1).Closed
+	return slices.ContainsFunc(c.Stored, func(p payperiod.Period) bool { return p.Closed && p.To < r.From }) && !c.period(r.From-1).Closed
 }
 
-func (c *Calendar) period(d attendance.Date) timesheet.Period {
+func (c *Calendar) period(d attendance.Date) payperiod.Period {
 	from, to := c.byRhythm(d)
 	from = max(from, attendance.MinDate)
 	to = min(to, attendance.MaxDate)
@@ -108,7 +108,7 @@ func (c *Calendar) period(d attendance.Date) timesheet.Period {
 			return p
 		}
 	}
-	return timesheet.Period{Name: c.freeName(from, to), From: from, To: to}
+	return payperiod.Period{Name: c.freeName(from, to), From: from, To: to}
 }
 
 func (c *Calendar) byRhythm(d attendance.Date) (from, to attendance.Date) {
@@ -155,7 +155,7 @@ func (c *Calendar) freeName(from, to attendance.Date) string {
 		base = from.Time().Format("2006-01")
 	}
 	name := base
-	for n := 2; slices.ContainsFunc(c.Stored, func(p timesheet.Period) bool { return p.Name == name }); n++ {
+	for n := 2; slices.ContainsFunc(c.Stored, func(p payperiod.Period) bool { return p.Name == name }); n++ {
 		name = fmt.Sprintf("%s-run%d", base, n)
 	}
 	return name

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -41,7 +42,7 @@ func TestEveryDateHasOneRunHoweverTheRhythmChanges(t *testing.T) {
 	rhythms := []settings.Rhythm{settings.Weekly, settings.Fortnightly, settings.HalfMonthly, settings.Monthly}
 	for seed := range uint64(30) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		c := Calendar{Stored: []timesheet.Period{{Name: "2024-05", From: in2024(2, random.IntN(30)), To: in2024(3, random.IntN(50))}}}
+		c := Calendar{Stored: []payperiod.Period{{Name: "2024-05", From: in2024(2, random.IntN(30)), To: in2024(3, random.IntN(50))}}}
 		for range 12 {
 			c.Rhythm, c.Anchor = rhythms[random.IntN(4)], new(in2024(3, 1+random.IntN(28)))
 			runs, names := c.Back(in2024(7, 1), 15), map[string]bool{}
@@ -52,13 +53,13 @@ func TestEveryDateHasOneRunHoweverTheRhythmChanges(t *testing.T) {
 				names[r.Period] = true
 			}
 			r := runs[random.IntN(len(runs))]
-			c.Stored = append(c.Stored, timesheet.Period{Name: r.Period, From: r.From, To: r.To, Closed: true})
+			c.Stored = append(c.Stored, payperiod.Period{Name: r.Period, From: r.From, To: r.To, Closed: true})
 		}
 	}
 }
 
 func TestSkippedRun(t *testing.T) {
-	c := Calendar{Stored: []timesheet.Period{{From: in2024(2, 1), To: in2024(2, 29), Closed: true}}}
+	c := Calendar{Stored: []payperiod.Period{{From: in2024(2, 1), To: in2024(2, 29), Closed: true}}}
 	for month := time.January; month <= time.April; month++ {
 		if got := c.Skipped(c.On(in2024(month, 1))); got != (month == time.April) {
 			t.Errorf("with only February closed, Skipped(%s) = %t", month, got)

@@ -7,9 +7,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -22,14 +23,14 @@ type Evidence struct {
 	RulesChanged map[string]time.Time
 	People       []attendance.Timeline
 	Names        map[string]string // of these people and the authors of their corrections
-	Decisions    map[attendance.ID]*timesheet.Decision
+	Decisions    map[attendance.ID]*correction.Decision
 	// Badges gives the id under which a punch or a void is stored, for those that are stored under a badge rather than
 	// under the person's own id.
 	Badges   map[Owned]string
 	KeptFrom attendance.Date // retention may have removed the records of earlier dates
 	// Only a check of the seals reads Paid, which is by employee, Periods and FirstClosed.
 	Paid    map[string]Paid
-	Periods []timesheet.Period
+	Periods []payperiod.Period
 	// FirstClosed has the earliest closing that the tree knows of each period, by the period's name.
 	FirstClosed map[string]time.Time
 }
@@ -153,7 +154,7 @@ func (v *Evidence) punch(employee string, p attendance.Punch) Punch {
 
 // Correction converts a correction for a statement, and adds who decided it and why, if it was decided.
 func (v *Evidence) Correction(employee string, c *attendance.Correction) Correction {
-	d := cmp.Or(v.Decisions[c.ID], &timesheet.Decision{})
+	d := cmp.Or(v.Decisions[c.ID], &correction.Decision{})
 	return Correction{*c, d.Author, d.Reason, v.Badges[Owned{employee, c.ID}] != ""}
 }
 
@@ -169,7 +170,7 @@ func relevant(t *attendance.Timeline, since, until time.Time) map[attendance.ID]
 		}
 	}
 	for i := range t.Corrections {
-		e := timesheet.Entry{Correction: t.Corrections[i]}
+		e := correction.Entry{Correction: t.Corrections[i]}
 		if e.Op == attendance.OpShift && !slices.ContainsFunc(t.Punches, func(p attendance.Punch) bool { return sitesource.From(p.Source, e.Source) }) {
 			continue // it shifts the punches of a source that this person did not use
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
@@ -164,7 +165,7 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 			c.add(true, nil, "an adjustment of %s does not add up to the day that it records: %s", now.Date, changedPay(want, got))
 			return
 		}
-		if !slices.ContainsFunc(c.live.Periods, func(p timesheet.Period) bool { return p.To >= c.To && p.To+1 == a.BookedOn }) {
+		if !slices.ContainsFunc(c.live.Periods, func(p payperiod.Period) bool { return p.To >= c.To && p.To+1 == a.BookedOn }) {
 			c.add(true, nil, "an adjustment of %s is paid on %s, which does not follow its period or a later one", now.Date, a.BookedOn)
 			return
 		}

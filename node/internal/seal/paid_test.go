@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
@@ -39,7 +40,7 @@ func TestAnAdjustmentIsPaidInTheFirstRunThatWasOpen(t *testing.T) {
 	for i, name := range []string{"one", "two", "three"} {
 		from := first + attendance.Date(7*i)
 		live.FirstClosed[name] = (from + 8).Time()
-		live.Periods = append(live.Periods, timesheet.Period{Name: name, From: from, To: from + 6, Closed: true, ChangedAt: (from + 8).Time()})
+		live.Periods = append(live.Periods, payperiod.Period{Name: name, From: from, To: from + 6, Closed: true, ChangedAt: (from + 8).Time()})
 	}
 	live.Periods[1].ChangedAt = (first + 40).Time() // the second run was reopened and closed again
 	for _, c := range []struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 )
 
 // Progress records how many of a period's entries have been appended. It is stored in the transaction that appends them, so
@@ -34,7 +34,7 @@ type Cursor struct {
 
 // Period is a period with its Progress, which is nil if it was closed before there were seals.
 type Period struct {
-	timesheet.Period
+	payperiod.Period
 	Progress *Progress
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var (
@@ -61,7 +61,7 @@ func cafe(people int) *Evidence {
 
 func week(people int) *Period {
 	return &Period{
-		Period:   timesheet.Period{Name: "w13", From: monday, To: monday + 6, Closed: true, ChangedBy: "clerk"},
+		Period:   payperiod.Period{Name: "w13", From: monday, To: monday + 6, Closed: true, ChangedBy: "clerk"},
 		Progress: &Progress{ClosedAt: sealed, People: people},
 	}
 }

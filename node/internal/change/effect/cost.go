@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/wages"
@@ -62,7 +63,7 @@ type version struct {
 }
 
 // pricedDays returns the days that have a cost. From today on those are the planned ones, because they have hardly any punches.
-func (v *version) pricedDays(today attendance.Date, periods []timesheet.Period) []attendance.Day {
+func (v *version) pricedDays(today attendance.Date, periods []payperiod.Period) []attendance.Day {
 	if v.timeline.To < today {
 		return v.days
 	}
@@ -76,7 +77,7 @@ func (v *version) pricedDays(today attendance.Date, periods []timesheet.Period) 
 	return days
 }
 
-func (c *comparison) compareCosts(rates wages.Rates, before, after version, periods []timesheet.Period) {
+func (c *comparison) compareCosts(rates wages.Rates, before, after version, periods []payperiod.Period) {
 	who := wages.Named{Employee: before.timeline.Employee}
 	draftedRates := rates
 	if e := c.draft.people[who.Employee]; e != nil && e.rates != nil {

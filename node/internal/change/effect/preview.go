@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
@@ -24,7 +25,7 @@ import (
 // Store reads the records that a preview copies. A draft of nothing but rules uses only the first five methods.
 type Store interface {
 	FirstDay(ctx context.Context, home region.Name, company string) (attendance.Date, bool, error)
-	Periods(ctx context.Context, home region.Name, company string) ([]timesheet.Period, error)
+	Periods(ctx context.Context, home region.Name, company string) ([]payperiod.Period, error)
 	Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error)
 	WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error)
 	Staff(ctx context.Context, home string, q *people.Query, look board.Look) ([]people.Person, time.Duration, error)
@@ -315,7 +316,7 @@ type dayPair struct {
 	removed       []Removed
 }
 
-func (c *comparison) compareDay(employee string, day dayPair, periods []timesheet.Period) {
+func (c *comparison) compareDay(employee string, day dayPair, periods []payperiod.Period) {
 	was := summary.OfDay(day.before)
 	is := summary.OfDay(day.after)
 	date := day.before.Date
@@ -342,8 +343,8 @@ func (c *comparison) compareDay(employee string, day dayPair, periods []timeshee
 	changeOf(changes, employee).addDay(day, ahead)
 }
 
-func isClosed(periods []timesheet.Period, date attendance.Date) bool {
-	return slices.ContainsFunc(periods, func(p timesheet.Period) bool { return p.Closed && p.From <= date && date <= p.To })
+func isClosed(periods []payperiod.Period, date attendance.Date) bool {
+	return slices.ContainsFunc(periods, func(p payperiod.Period) bool { return p.Closed && p.From <= date && date <= p.To })
 }
 
 func changeOf(changes map[string]*Change, employee string) *Change {

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -32,8 +33,8 @@ func (a absentees) FirstDay(context.Context, region.Name, string) (attendance.Da
 	return today - a.dates, true, nil
 }
 
-func (absentees) Periods(context.Context, region.Name, string) ([]timesheet.Period, error) {
-	return []timesheet.Period{{To: today - 2, Closed: true}}, nil
+func (absentees) Periods(context.Context, region.Name, string) ([]payperiod.Period, error) {
+	return []payperiod.Period{{To: today - 2, Closed: true}}, nil
 }
 
 func (a absentees) Folded(_ context.Context, _ region.Name, _, _ string, limit int) (ids []string, err error) {
@@ -60,7 +61,7 @@ func (a absentees) WorkSheet(ctx context.Context, _ region.Name, work timesheet.
 	settings := attendance.DefaultSettings("UTC")
 	settings.Calendar = "c"
 	sheet.RuleSet = &attendance.RuleSet{Settings: []attendance.Settings{settings}, Schedules: daily(1020), Holidays: []attendance.Holiday{holiday(100)}}
-	sheet.Periods = []timesheet.Period{{To: today - 2, Closed: true}}
+	sheet.Periods = []payperiod.Period{{To: today - 2, Closed: true}}
 	for _, span := range work.Spans {
 		sheet.Rows = append(sheet.Rows, timesheet.Row{Timeline: attendance.Timeline{
 			Employee: span.Employee, From: span.From, To: span.To, Rostered: true, Assignments: []attendance.Assignment{{Schedule: "daily"}},

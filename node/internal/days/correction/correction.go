@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Validate checks a correction before it is stored. It cannot start as refused, because only a decision refuses.
@@ -75,7 +74,7 @@ func CheckOpenRequests(open int) error {
 }
 
 // ValidateDecision checks a decision before it is stored.
-func ValidateDecision(d *timesheet.Decision) error {
+func ValidateDecision(d *Decision) error {
 	if !decides(d.Decision) {
 		return punch.InvalidField("decision", "must be accepted or refused, is %q", d.Decision)
 	}
@@ -87,7 +86,7 @@ func decides(d attendance.Decision) bool { return d == attendance.Accepted || d 
 // CheckReplay compares c with the stored correction that has the same id, and returns a Conflict unless c is a retry of
 // it. A request that has been decided in the meantime still counts as the same request. Times are compared in
 // microseconds, because that is how they are stored.
-func CheckReplay(known *timesheet.Entry, employee string, c attendance.Correction) error {
+func CheckReplay(known *Entry, employee string, c attendance.Correction) error {
 	stored := known.Correction
 	c.MadeAt = time.Time{}
 	stored.MadeAt = time.Time{}
@@ -107,7 +106,7 @@ func CheckReplay(known *timesheet.Entry, employee string, c attendance.Correctio
 
 // CheckDecision checks whether d may be stored for the entry. If the entry already has the same decision, d is a replay.
 // A different decision is a Conflict, because payroll may have seen the first one.
-func CheckDecision(e *timesheet.Entry, d *timesheet.Decision) (replayed bool, err error) {
+func CheckDecision(e *Entry, d *Decision) (replayed bool, err error) {
 	switch first := e.Decided; {
 	case first != nil && first.Decision == d.Decision && first.Author == d.Author && first.Reason == d.Reason:
 		return true, nil
@@ -121,7 +120,7 @@ func CheckDecision(e *timesheet.Entry, d *timesheet.Decision) (replayed bool, er
 
 // Decide applies a decision to a request. The request's MadeAt becomes the time of the decision, because corrections
 // apply in the order in which managers approved them.
-func Decide(e *timesheet.Entry, d timesheet.Decision) {
+func Decide(e *Entry, d Decision) {
 	e.Decided = &d
 	e.Decision = d.Decision
 	e.MadeAt = d.MadeAt
@@ -129,7 +128,7 @@ func Decide(e *timesheet.Entry, d timesheet.Decision) {
 
 // AffectedDates returns the range of dates of a correction and of the chain of stored corrections that it cancels or
 // revives. A target that is not in stored is a punch, and ends the chain.
-func AffectedDates(e timesheet.Entry, stored map[attendance.ID]timesheet.Entry) (from, to attendance.Date) {
+func AffectedDates(e Entry, stored map[attendance.ID]Entry) (from, to attendance.Date) {
 	from, to = e.Dates()
 	seen := make(map[attendance.ID]bool) // callers choose the ids, so they may form a cycle
 	for !seen[e.Target] {

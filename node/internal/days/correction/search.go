@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Days are the days in UTC from First to Last.
@@ -137,7 +136,7 @@ func (s *Search) cover(days Days, links *Links) {
 // takeShifts keeps the shifts that touch a covered day.
 func (s *Search) takeShifts() {
 	s.shifts = slices.DeleteFunc(s.shifts, func(c attendance.Correction) bool {
-		entry := timesheet.Entry{Correction: c}
+		entry := Entry{Correction: c}
 		first, last := entry.Dates()
 		matters := slices.ContainsFunc(s.covered, Days{first, last}.widened().meets)
 		if matters {

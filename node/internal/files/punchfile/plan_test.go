@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // office is a company in memory.
@@ -24,7 +24,7 @@ type office struct {
 	t           *testing.T
 	now         time.Time
 	punches     map[string][]undo.Stored
-	corrections []timesheet.Entry
+	corrections []correction.Entry
 	records     map[[2]string]*undo.Record
 }
 
@@ -100,7 +100,7 @@ func (o *office) tick() time.Time {
 
 func (o *office) correct(employee string, c attendance.Correction) {
 	c.Decision, c.MadeAt = attendance.Accepted, o.tick()
-	o.corrections = append(o.corrections, timesheet.Entry{Employee: employee, Correction: c})
+	o.corrections = append(o.corrections, correction.Entry{Employee: employee, Correction: c})
 }
 
 // plan compares rows such as "anna 14 8-16", which is 14 December, or a whole file.

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var config = terminal.Config{Company: "acme", Source: table.TimecardSource, Zone: time.UTC, Repeated: terminal.RepeatedRefuse}
@@ -43,7 +43,7 @@ type service struct {
 func (s *service) correct(step Step) {
 	for _, c := range step.Corrections {
 		s.writes++
-		s.AddCorrections([]timesheet.Entry{{Employee: c.Employee, Correction: attendance.Correction{
+		s.AddCorrections([]correction.Entry{{Employee: c.Employee, Correction: attendance.Correction{
 			ID: c.ID, Op: c.Op, Target: c.Target, Reason: c.Reason, Decision: attendance.Accepted, MadeAt: time.Unix(s.writes, 0),
 		}}})
 	}

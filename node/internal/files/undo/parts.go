@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -80,7 +80,7 @@ func (p *Part) Validate() error {
 
 // VersionOf identifies the voids among a person's corrections of some dates. It covers whether a request has been decided, but not
 // whether a void began as a request, so a plan can predict the version that its own earlier parts will leave.
-func VersionOf(corrections []timesheet.Entry, from, to attendance.Date) string {
+func VersionOf(corrections []correction.Entry, from, to attendance.Date) string {
 	var lines []string
 	for i := range corrections {
 		if c := &corrections[i]; c.Op == attendance.OpVoid && from <= c.WorkDate && c.WorkDate <= to {
@@ -95,12 +95,12 @@ func VersionOf(corrections []timesheet.Entry, from, to attendance.Date) string {
 // Splitter divides the corrections of a plan into parts, which must then be sent in that order.
 type Splitter struct {
 	voids   *Voids
-	planned map[string][]timesheet.Entry // by employee
+	planned map[string][]correction.Entry // by employee
 }
 
 // Splitter returns a new one. v may be nil if there are no corrections.
 func (v *Voids) Splitter() *Splitter {
-	return &Splitter{voids: v, planned: make(map[string][]timesheet.Entry)}
+	return &Splitter{voids: v, planned: make(map[string][]correction.Entry)}
 }
 
 // Split returns the parts for the corrections of the punches under one id, which can have had several holders.
@@ -130,8 +130,8 @@ func (s *Splitter) Split(corrections []Correction) (parts []Part) {
 }
 
 // Entry returns a correction in the form in which it is stored, but without its author, time and decision.
-func (c *Correction) Entry() timesheet.Entry {
-	return timesheet.Entry{Employee: c.Employee, Correction: attendance.Correction{
+func (c *Correction) Entry() correction.Entry {
+	return correction.Entry{Employee: c.Employee, Correction: attendance.Correction{
 		ID: c.ID, Op: c.Op, Target: c.Target, WorkDate: c.WorkDate, Reason: c.Reason,
 	}}
 }

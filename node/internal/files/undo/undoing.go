@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Undoing decides what the undo of an import does to the punches under one id.
@@ -73,7 +73,7 @@ func (v *Voids) Undoing(h History) *Undoing {
 
 // undoOf reports whether an undo of an import has made corrections that were accepted, and others that were refused or still wait.
 func (u *Undoing) undoOf(r *Record) (accepted, unaccepted bool) {
-	var made []timesheet.Entry
+	var made []correction.Entry
 	for _, id := range r.Punches {
 		made = append(made, u.voids[attendance.ID(id)]...)
 	}
@@ -121,7 +121,7 @@ func (u *Undoing) replayed(id punch.ID) (counts, decided bool) {
 }
 
 func (u *Undoing) replacedEver(id punch.ID) bool {
-	return slices.ContainsFunc(u.voids[attendance.ID(id)], func(void timesheet.Entry) bool {
+	return slices.ContainsFunc(u.voids[attendance.ID(id)], func(void correction.Entry) bool {
 		return void.Reason == reasonReplace && void.Decision == attendance.Accepted
 	})
 }
@@ -230,5 +230,5 @@ func (u *Undoing) remainingShifts(willCount func(terminal.Punch) bool) (all []sh
 
 // Arrived reports whether a stored punch has counted at any time since an import that was to add it.
 func (v *Voids) Arrived(r *Record, p *terminal.Punch) bool {
-	return !slices.ContainsFunc(v.voidsOf(p), func(void timesheet.Entry) bool { return void.MadeAt.Before(r.MadeAt) && !byPerson(void) })
+	return !slices.ContainsFunc(v.voidsOf(p), func(void correction.Entry) bool { return void.MadeAt.Before(r.MadeAt) && !byPerson(void) })
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -24,7 +25,7 @@ const (
 	reasonReplace = "replaced by a row of a later import"
 )
 
-func byPerson(void timesheet.Entry) bool {
+func byPerson(void correction.Entry) bool {
 	return !slices.Contains([]string{reasonUndo, reasonRestore, reasonReplace}, void.Reason)
 }
 
@@ -65,27 +66,27 @@ func (b *bound) UnmarshalText(text []byte) error {
 // Voids holds a company's corrections and badges for the dates of one file.
 type Voids struct {
 	cfg     terminal.Config
-	voids   map[attendance.ID][]timesheet.Entry // by target
-	edits   map[attendance.ID][]timesheet.Entry // the other corrections of punches, by target
-	added   map[string][]timesheet.Entry        // the punches that managers have added, by employee
-	holders map[string][]timesheet.Holding      // by badge
+	voids   map[attendance.ID][]correction.Entry // by target
+	edits   map[attendance.ID][]correction.Entry // the other corrections of punches, by target
+	added   map[string][]correction.Entry        // the punches that managers have added, by employee
+	holders map[string][]timesheet.Holding       // by badge
 
-	all      map[string][]timesheet.Entry // the voids by employee, which the version of a Part covers
-	tag      []byte                       // see Undo
-	compared int                          // see near
+	all      map[string][]correction.Entry // the voids by employee, which the version of a Part covers
+	tag      []byte                        // see Undo
+	compared int                           // see near
 }
 
 // New returns empty Voids for a file that was read with cfg.
 func New(cfg terminal.Config) *Voids {
 	return &Voids{
-		cfg: cfg, voids: make(map[attendance.ID][]timesheet.Entry), edits: make(map[attendance.ID][]timesheet.Entry),
-		added: make(map[string][]timesheet.Entry), holders: make(map[string][]timesheet.Holding),
-		all: make(map[string][]timesheet.Entry),
+		cfg: cfg, voids: make(map[attendance.ID][]correction.Entry), edits: make(map[attendance.ID][]correction.Entry),
+		added: make(map[string][]correction.Entry), holders: make(map[string][]timesheet.Holding),
+		all: make(map[string][]correction.Entry),
 	}
 }
 
 // AddCorrections adds some stored corrections.
-func (v *Voids) AddCorrections(list []timesheet.Entry) {
+func (v *Voids) AddCorrections(list []correction.Entry) {
 	for _, c := range list {
 		switch {
 		case c.Op == attendance.OpVoid:
@@ -104,7 +105,7 @@ func (v *Voids) AddCorrections(list []timesheet.Entry) {
 func (v *Voids) correctedAt(p *terminal.Punch) (at time.Time, corrected bool) {
 	at = p.At
 	edits := v.edits[attendance.ID(p.ID)]
-	slices.SortFunc(edits, func(a, b timesheet.Entry) int { return a.MadeAt.Compare(b.MadeAt) })
+	slices.SortFunc(edits, func(a, b correction.Entry) int { return a.MadeAt.Compare(b.MadeAt) })
 	for _, edit := range edits {
 		if len(v.against(p, edit.ID, edit.MadeAt, attendance.Accepted)) > 0 {
 			continue
@@ -147,7 +148,7 @@ func (v *Voids) owner(p *terminal.Punch) string {
 // against returns the voids of target, which is a punch or one of its corrections. It includes only voids that are in the
 // given state, were made after the given time, and are not cancelled by a later void. The holder of a badge inherits the
 // voids that were made while the badge had no holder.
-func (v *Voids) against(p *terminal.Punch, target attendance.ID, after time.Time, state attendance.Decision) (list []timesheet.Entry) {
+func (v *Voids) against(p *terminal.Punch, target attendance.ID, after time.Time, state attendance.Decision) (list []correction.Entry) {
 	owner := v.owner(p)
 	for _, void := range v.voids[target] {
 		applies := void.Employee == owner || void.Employee == p.Employee
@@ -158,7 +159,7 @@ func (v *Voids) against(p *terminal.Punch, target attendance.ID, after time.Time
 	return list
 }
 
-func (v *Voids) voidsOf(p *terminal.Punch) []timesheet.Entry {
+func (v *Voids) voidsOf(p *terminal.Punch) []correction.Entry {
 	return v.against(p, attendance.ID(p.ID), time.Time{}, attendance.Accepted)
 }
 
@@ -172,7 +173,7 @@ func (v *Voids) waits(p *terminal.Punch) bool {
 	for _, void := range v.voidsOf(p) {
 		open = append(open, v.against(p, void.ID, void.MadeAt, attendance.Requested)...)
 	}
-	return slices.ContainsFunc(open, func(void timesheet.Entry) bool { return !byPerson(void) })
+	return slices.ContainsFunc(open, func(void correction.Entry) bool { return !byPerson(void) })
 }
 
 // Undo says that the corrections from now on undo an import. Their ids then end with the beginning of the import's, so that the

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var seeds = flag.Uint64("seeds", 50, "how many histories of an account the law is tried on")
@@ -34,7 +34,7 @@ type history struct {
 	adjustments []adjustment
 	entries     []ledger.Entry
 	lastDay     attendance.Date
-	periods     []timesheet.Period
+	periods     []payperiod.Period
 	paid        map[attendance.Date][]bank.Payout // by the first date of a closed run
 	opening     bank.State
 	subtotal    *bank.Subtotal
@@ -268,7 +268,7 @@ func TestLawEveryBankedSecondIsTakenPaidOutOrLeft(t *testing.T) {
 		}
 		h.changeRule()
 		for from := firstDate; from < firstDate+14*runLength; from += runLength {
-			h.periods = append(h.periods, timesheet.Period{From: from, To: from + runLength - 1})
+			h.periods = append(h.periods, payperiod.Period{From: from, To: from + runLength - 1})
 		}
 		for h.today < firstDate+13*runLength {
 			h.today += attendance.Date(1 + h.dice.IntN(12))

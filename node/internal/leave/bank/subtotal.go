@@ -5,8 +5,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Subtotal is a recent state of an account, so that a reader need not go through all its days. It is only a cache, and no writer
@@ -25,8 +25,8 @@ func SubtotalDate(today attendance.Date) attendance.Date {
 
 // Basis covers all that the state at the start of a date depends on, except the days. The days of a closed period can change
 // only if it is reopened, which changes its time.
-func (a *Account) Basis(date attendance.Date, periods []timesheet.Period) (string, error) {
-	var closed []timesheet.Period
+func (a *Account) Basis(date attendance.Date, periods []payperiod.Period) (string, error) {
+	var closed []payperiod.Period
 	for _, p := range periods {
 		if p.Closed && p.From < date {
 			closed = append(closed, p)
@@ -46,7 +46,7 @@ func (a *Account) Basis(date attendance.Date, periods []timesheet.Period) (strin
 
 // Subtotal returns the account's subtotal at the start of a date. Its Basis is empty if an amount is then kept for a later run's
 // record, on which no basis depends.
-func (a *Account) Subtotal(date attendance.Date, periods []timesheet.Period) (s Subtotal, err error) {
+func (a *Account) Subtotal(date attendance.Date, periods []payperiod.Period) (s Subtotal, err error) {
 	s.State = a.Statement(date, date-1).End
 	for i := range s.Amounts {
 		if due, _ := a.due(s.Amounts[i].Origin); a.payDate(due) < date {

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -160,7 +160,7 @@ func concerns(c *attendance.Correction, d *attendance.Day) bool {
 	if c.Op != attendance.OpShift {
 		return (c.Op != attendance.OpNote || c.DecidesTime()) && c.WorkDate == d.Date
 	}
-	first, last := (&timesheet.Entry{Correction: *c}).Dates()
+	first, last := (&correction.Entry{Correction: *c}).Dates()
 	at := func(s *attendance.Stamp) bool { return s != nil && s.Source == c.Source }
 	return first-1 <= d.Date && d.Date <= last+1 && slices.Contains(d.Marks, attendance.MarkCorrected) &&
 		slices.ContainsFunc(d.Sessions, func(s attendance.Session) bool { return at(s.In) || at(s.Out) })

@@ -19,8 +19,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -31,7 +31,7 @@ func Deps() httpapi.Deps {
 	return httpapi.Deps{
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Contacts: idle{}, Pages: idle{},
 		Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster),
-		Corrected:   func(region.Name, string, *timesheet.Entry) {},
+		Corrected:   func(region.Name, string, *correction.Entry) {},
 		ResendSince: func() string { return "" },
 		CallerLeft:  func(context.Context) bool { return false },
 		Full:        func(string) (region.Name, bool) { return "", false },
