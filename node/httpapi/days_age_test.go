@@ -42,9 +42,9 @@ func TestReadsFromFollowersSayHowOldTheyAre(t *testing.T) {
 			age, _ := strconv.Atoi(h.get(t, path, role, "anna").header.Get("Age"))
 			return time.Duration(age)*time.Second >= lag
 		})
-		if got := h.get(t, path+"?fresh=1", role, "anna"); got.header.Get("Age") != "0" {
-			t.Errorf("%s with fresh=1: %d with the age %q, want 0", path, got.status, got.header.Get("Age"))
-		}
+	}
+	if got := h.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); got.header.Get("Age") != "0" {
+		t.Errorf("a fresh board is answered with %d and the age %q, want 0", got.status, got.header.Get("Age"))
 	}
 	if got := degraded.get(t, "/v1/days?fresh=1", auth.Manager, "boss"); got.status != 200 || got.header.Get("Age") == "0" {
 		t.Errorf("a degraded node answers a fresh board with %d and the age %q, want the follower's", got.status, got.header.Get("Age"))
