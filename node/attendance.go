@@ -7,7 +7,6 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -19,10 +18,10 @@ const foldConnections = 6
 // openTimesheet creates the folder. It runs before the batchers are created, because they report to the folder, and the
 // folder is therefore closed after them. The folder's last chunk may use part of the time that is reserved for closing
 // the database.
-func (n *Node) openTimesheet(ctx context.Context) (err error) {
+func (n *Node) openTimesheet(context.Context) (err error) {
 	cfg := timesheet.DefaultConfig(n.self.Node, n.self.Region)
-	cfg.Linger = tempo.Poll(ctx, cfg.Linger)
-	cfg.PollEvery = tempo.Poll(ctx, cfg.PollEvery)
+	cfg.Linger = n.tempo.Poll(cfg.Linger)
+	cfg.PollEvery = n.tempo.Poll(cfg.PollEvery)
 	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = timesheet.New(cfg, timesheet.Deps{
 		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,

@@ -29,7 +29,7 @@ func (n *Node) startFeed(ctx context.Context) (err error) {
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
 		Store: n.db, Homes: n.deliveryHomes, Owns: n.worksOn(state.OperatorsWebhooks),
 		Paused: n.backgroundPaused,
-		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
+		Log:    n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, FakeDialer: n.fakeDialer,
 	})
 	if err != nil {
 		return err

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"net/http"
 	"runtime"
 	"sync/atomic"
@@ -27,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
@@ -53,6 +53,10 @@ type Deps struct {
 	Log *slog.Logger
 	// Clock stamps punches and is compared with the database's clock. It is time.Now, except in a drill of a wrong clock.
 	Clock func() time.Time
+	// Tempo is zero, except in tests.
+	Tempo tempo.Tempo
+	// FakeDialer connects to webhooks and push services in tests. It is not part of the settings, so that no flag can name it.
+	FakeDialer webhooks.FakeDialer
 }
 
 // Node is one node. New makes it, and Run runs it once.
@@ -60,7 +64,10 @@ type Node struct {
 	cfg   config.Node
 	log   *slog.Logger
 	clock func() time.Time
+	tempo tempo.Tempo
 	self  region.Member
+
+	fakeDialer webhooks.FakeDialer // nil outside tests
 
 	// These fields are usable as soon as New returns.
 	monitor  *health.Monitor
@@ -134,7 +141,7 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 	log := deps.Log.With("node", name, "region", cfg.Region)
 	n := &Node{
 		cfg: cfg, log: log, clock: deps.Clock, monitor: health.NewMonitor(log), cluster: new(region.Cluster),
-		gate: gate, idle: idle, receiver: forward.Receiver{Release: Version},
+		tempo: deps.Tempo, fakeDialer: deps.FakeDialer, gate: gate, idle: idle, receiver: forward.Receiver{Release: Version},
 		self: region.Member{ // PeerAddr follows once the peer listener is bound
 			Node: name, Region: home, PublicURL: cfg.Public.URL, PublicAddrs: publicAddrs(cfg.Public.Addresses), Weight: cfg.Weight,
 			Release: Version,
@@ -217,7 +224,6 @@ func (n *Node) start(ctx context.Context) error {
 
 // serve listens and serves until the node is closed.
 func (n *Node) serve(ctx context.Context, name string, cfg listener.Config, door *listener.Door, server *http.Server) (*listener.Listener, error) {
-	server.BaseContext = func(net.Listener) context.Context { return tempo.Background(ctx) }
 	l, err := listener.New(cfg, listener.Deps{
 		Server: server, Door: door, Log: n.log, Failed: func(err error) { n.failed <- fmt.Errorf("%s listener: %w", name, err) },
 	})

@@ -13,7 +13,7 @@ func (n *Node) startSealing(ctx context.Context) (err error) {
 		return nil
 	}
 	n.sealer, err = sealing.New(n.cfg.SealKeyFile, sealing.Deps{
-		Store: n.db, Homes: n.deliveryHomes, Owns: n.worksOn(state.Fold), Log: n.log, Meter: n.telemetry.MeterProvider,
+		Store: n.db, Homes: n.deliveryHomes, Owns: n.worksOn(state.Fold), Log: n.log, Meter: n.telemetry.MeterProvider, Tempo: n.tempo,
 		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 	})
 	if err == nil {

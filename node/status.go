@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
 	"github.com/punchclock/punchclock/region"
@@ -36,6 +37,7 @@ type reporter struct {
 	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
 	log         *slog.Logger
 	clock       func() time.Time
+	tempo       tempo.Tempo
 }
 
 // status is the cluster as this node sees it, with what the database says of the companies.
@@ -57,7 +59,7 @@ func (r *reporter) status(ctx context.Context) adminapi.Status {
 	}
 	if err == nil {
 		var overview state.Overview
-		overview, err = r.overview.get(ctx, r.clock(), func(ctx context.Context) (state.Overview, error) {
+		overview, err = r.overview.get(ctx, r.clock(), r.tempo.Poll(scannedAge), func(ctx context.Context) (state.Overview, error) {
 			return r.db.StatesOverview(ctx, false)
 		})
 		s.Unreviewed = len(overview.Restored)

@@ -18,7 +18,7 @@ type refoldReport struct {
 // refold returns what is left of the refold in all regions, or nil if nothing is.
 func (r *reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
 	report := r.refolds
-	left, err := report.progress.get(ctx, r.clock(), func(ctx context.Context) (refold.Progress, error) {
+	left, err := report.progress.get(ctx, r.clock(), r.tempo.Poll(scannedAge), func(ctx context.Context) (refold.Progress, error) {
 		return r.db.RefoldProgress(ctx, r.regions.all())
 	})
 	if err != nil {

@@ -4,8 +4,6 @@ import (
 	"context"
 	"sync"
 	"time"
-
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // scannedAge is how long a status reuses a result for which a row of every company is read, because the operator's screens
@@ -19,10 +17,10 @@ type scanned[T any] struct {
 	readAt time.Time
 }
 
-func (s *scanned[T]) get(ctx context.Context, now time.Time, read func(context.Context) (T, error)) (T, error) {
+func (s *scanned[T]) get(ctx context.Context, now time.Time, maxAge time.Duration, read func(context.Context) (T, error)) (T, error) {
 	s.mu.Lock()
 	value := s.value
-	fresh := now.Sub(s.readAt) < tempo.Poll(ctx, scannedAge)
+	fresh := now.Sub(s.readAt) < maxAge
 	s.mu.Unlock()
 	if fresh {
 		return value, nil

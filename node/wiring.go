@@ -27,7 +27,6 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -125,7 +124,7 @@ func (n *Node) startDatabase(ctx context.Context) error {
 	n.db, err = crdb.Open(ctx, crdb.Config{
 		URL: url, Home: n.cfg.Region, ConnectionsPerHome: n.cfg.DB.ConnectionsPerHome, ReadConnections: n.cfg.DB.ReadConnections,
 		MoveConnections: foldConnections,
-		ConnectTimeout:  n.cfg.DB.ConnectTimeout, AttemptTimeout: n.cfg.PunchTimeout / 3,
+		ConnectTimeout:  n.cfg.DB.ConnectTimeout, AttemptTimeout: n.cfg.PunchTimeout / 3, Tempo: n.tempo,
 	}, crdb.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider})
 	if err != nil {
 		return err
@@ -200,7 +199,10 @@ func (n *Node) startTokens(ctx context.Context) (err error) {
 	n.verifier, err = auth.New(auth.Config{
 		JWKS: n.cfg.Tokens.JWKS, Issuer: n.cfg.Tokens.Issuer, Audience: n.cfg.Tokens.Audience,
 		EmployeeClaim: n.cfg.Tokens.EmployeeClaim, CacheFile: n.cfg.Tokens.CacheFile, Development: n.cfg.Development,
-	}, auth.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, Sessions: n.db, Keys: n.db, Providers: n.providers, Accounts: n.accounts})
+	}, auth.Deps{
+		Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, Tempo: n.tempo,
+		Sessions: n.db, Keys: n.db, Providers: n.providers, Accounts: n.accounts,
+	})
 	if err != nil {
 		return err
 	}
@@ -229,7 +231,7 @@ func (n *Node) startTokens(ctx context.Context) (err error) {
 }
 
 // startDispatch wires the path of a punch through this node: directory, router, batchers, writer and peers.
-func (n *Node) startDispatch(ctx context.Context) (err error) {
+func (n *Node) startDispatch(context.Context) (err error) {
 	n.peers = peer.NewClient(peer.ClientDeps{TLS: n.certs.peerClient(n.cfg.Deployment)})
 	n.closer.add("peer client", 0, func(context.Context) error {
 		n.peers.Close()
@@ -245,11 +247,11 @@ func (n *Node) startDispatch(ctx context.Context) (err error) {
 		return err
 	}
 	local := batcher.Config{
-		Kind: "database", MaxWrites: n.cfg.DB.ConnectionsPerHome, MaxSpacing: tempo.Poll(ctx, databaseSpacing),
+		Kind: "database", MaxWrites: n.cfg.DB.ConnectionsPerHome, MaxSpacing: n.tempo.Poll(databaseSpacing),
 		Spans: tracing.BatchSpec{Name: "batch.write", Kind: trace.SpanKindInternal, Item: "punch.commit", ItemKind: trace.SpanKindInternal},
 	}
 	remote := batcher.Config{
-		Kind: "peer", MaxWrites: n.cfg.Peer.MaxCalls, MaxSpacing: tempo.Poll(ctx, peerSpacing),
+		Kind: "peer", MaxWrites: n.cfg.Peer.MaxCalls, MaxSpacing: n.tempo.Poll(peerSpacing),
 		Spans: tracing.BatchSpec{Name: "batch.forward", Kind: trace.SpanKindInternal, Item: "peer.call", ItemKind: trace.SpanKindClient},
 	}
 	n.dispatch, err = dispatch.New(dispatch.Config{
@@ -355,7 +357,7 @@ func (n *Node) startControls(ctx context.Context) error {
 	n.reporter = reporter{
 		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
 		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), replication: n.replication.Load,
-		log: n.log, clock: n.clock, refolds: &refoldReport{window: n.cfg.RollbackWindow, mixed: n.besideAnotherRelease},
+		log: n.log, clock: n.clock, tempo: n.tempo, refolds: &refoldReport{window: n.cfg.RollbackWindow, mixed: n.besideAnotherRelease},
 	}
 	n.closer.goUntilClosed(ctx, "regions with nodes", func(ctx context.Context) { n.reporter.staffed.watch(ctx, n.cluster) })
 
@@ -386,7 +388,7 @@ func (n *Node) startWatcher(ctx context.Context) error {
 // startSources starts the tracker that stores what devices report about the punches that they still hold.
 func (n *Node) startSources(ctx context.Context) (err error) {
 	n.sources, err = sources.New(sources.DefaultConfig(n.self.Region), sources.Deps{
-		Store: n.db, Directory: n.directory, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
+		Store: n.db, Directory: n.directory, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock, Tempo: n.tempo,
 		Busy: func(home region.Name) bool { return n.slow(home) || n.slow(n.self.Region) },
 	})
 	if err != nil {
@@ -404,7 +406,7 @@ func (n *Node) startLeavers(ctx context.Context, reads dispatch.Reads) *leavers.
 			return err
 		})
 		return limits, err
-	}, n.directory.Known)
+	}, n.directory.Known, n.tempo)
 	n.closer.goUntilClosed(ctx, "changes of rosters", func(ctx context.Context) { guard.Watch(ctx, n.db, n.regions.all) })
 	n.closer.goUntilClosed(ctx, "leavers", guard.Run)
 	return guard
@@ -421,7 +423,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 	}
 	api, err := httpapi.New(httpapi.Config{
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
-		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "",
+		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "", Tempo: n.tempo,
 	}, httpapi.Deps{
 		Recorder: n.dispatch, Full: n.dispatch.Full, Reader: reads, Imports: n.db, Contacts: n.sources, ResendSince: n.db.ResendSince,
 		Store: n.db, Homes: homesWithStates{reads, n.directory}, Corrected: n.corrected(), Settle: n.folder.Settle, Feed: n.feed, Sealer: n.sealer,

@@ -31,6 +31,7 @@ const usePrecision = time.Hour
 type keyUses struct {
 	store SessionStore
 	log   *slog.Logger
+	tempo tempo.Tempo
 
 	mu      sync.Mutex // guards the fields below
 	noted   map[[sha256.Size]byte]bool
@@ -55,7 +56,10 @@ func (k *keyUses) note(id *Identity, digest [sha256.Size]byte) {
 }
 
 func (k *keyUses) run(ctx context.Context) {
-	for tick := time.Tick(tempo.Poll(ctx, sessionPeriod)); k != nil; {
+	if k == nil {
+		return
+	}
+	for tick := time.Tick(k.tempo.Poll(sessionPeriod)); ; {
 		select {
 		case <-ctx.Done():
 			return
@@ -76,7 +80,7 @@ func (k *keyUses) flush(ctx context.Context) {
 		return
 	}
 
-	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := k.tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	if err := k.store.KeysUsed(ctx, digests); err != nil {
 		k.log.WarnContext(ctx, "the last use of API keys cannot be stored yet", "error", err)

@@ -54,6 +54,7 @@ type sessionCache struct {
 	store SessionStore
 	log   *slog.Logger
 	clock func() time.Time
+	tempo tempo.Tempo
 	known *packedSessions
 
 	revoked *revocations
@@ -77,7 +78,7 @@ type sessionCache struct {
 
 func newSessionCache(store SessionStore, deps Deps) *sessionCache {
 	return &sessionCache{
-		store: store, log: deps.Log, clock: deps.Clock, stopped: make(chan struct{}),
+		store: store, log: deps.Log, clock: deps.Clock, tempo: deps.Tempo, stopped: make(chan struct{}),
 		room: make(chan struct{}, maxAsked), asked: make(chan struct{}, 1),
 		known: new(packedSessions), changes: lookback.Cursor{FullEvery: lookback.Never},
 	}
@@ -104,7 +105,7 @@ func (s *sessionCache) run(ctx context.Context) {
 	defer recording.Wait()
 	recording.Go(func() { s.uses.run(ctx) })
 
-	ticker := time.NewTicker(tempo.Poll(ctx, sessionPeriod))
+	ticker := time.NewTicker(s.tempo.Poll(sessionPeriod))
 	defer ticker.Stop()
 	var nextPage <-chan time.Time
 	var pause time.Duration
@@ -131,7 +132,7 @@ func (s *sessionCache) run(ctx context.Context) {
 
 // readPage continues the pass over all sessions. Its pause leaves at least half of the time to other work.
 func (s *sessionCache) readPage(ctx context.Context) (pause time.Duration) {
-	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := s.tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	began := time.Now()
 	list, err := s.store.SessionsAfter(ctx, s.after, sessionsPerPage)
@@ -151,7 +152,7 @@ func (s *sessionCache) readPage(ctx context.Context) (pause time.Duration) {
 
 // follow polls for the changes since its last success. While the database is down, known sessions stay valid.
 func (s *sessionCache) follow(ctx context.Context) {
-	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := s.tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	var list []enrol.Session
 	err := s.changes.Poll(time.Now(), func(since time.Time) (err error) {
@@ -207,7 +208,7 @@ func (s *sessionCache) look(ctx context.Context, digests []string) (map[string]v
 	for range digests {
 		<-s.room
 	}
-	ctx, cancel := tempo.WithTimeout(ctx, sessionTimeout)
+	ctx, cancel := s.tempo.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	sessions, err := s.store.FindSessions(ctx, digests)
 	found := make(map[string]verified, len(sessions))

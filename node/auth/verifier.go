@@ -16,6 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/tracing"
 )
 
@@ -60,6 +61,7 @@ type Deps struct {
 	Providers []*provider.Provider
 	// Accounts returns a company's people by lower-case e-mail address. Providers without an employee claim need it.
 	Accounts func(ctx context.Context, company string) (map[string]Account, error)
+	Tempo    tempo.Tempo
 }
 
 // cacheCapacity bounds the verified tokens in memory; each one takes a few hundred bytes. With more devices on one node the
@@ -111,7 +113,7 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 		v.sessions = newSessionCache(deps.Sessions, deps)
 		v.revoked = &revocations{store: deps.Sessions, changes: lookback.Cursor{FullEvery: rereadRevocations}}
 		v.sessions.revoked = v.revoked
-		v.uses = &keyUses{store: deps.Sessions, log: deps.Log}
+		v.uses = &keyUses{store: deps.Sessions, log: deps.Log, tempo: deps.Tempo}
 		v.sessions.uses = v.uses
 	}
 	if v.providers, err = newProviderSet(cfg, deps, func(outcome string) { v.keys.count(outcome) }); err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 )
 
@@ -21,7 +22,9 @@ func newAPI(parts crdb.APIParts) (handler http.Handler, stop func(), err error) 
 	deps.SignIn = parts.SignIn
 	deps.Settle = parts.Settle
 	deps.Auth = parts.Auth
-	api, err := httpapi.New(httpapi.Config{Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true}, deps)
+	api, err := httpapi.New(httpapi.Config{
+		Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true, Tempo: tempo.ForTests(),
+	}, deps)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 //go:embed dml/*.sql
@@ -68,6 +69,7 @@ type Config struct {
 	// AttemptTimeout limits the wait for one reply, except in background work, so that a gateway that accepts a
 	// connection and never responds leaves time to try another gateway.
 	AttemptTimeout time.Duration
+	Tempo          tempo.Tempo
 }
 
 // Validate returns an error that names the wrong field.

@@ -18,7 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -207,7 +206,7 @@ func (p Present) SaveNotes(ctx context.Context, home, company string, notes chec
 	}
 	version := storedrules.VersionOf(storedrules.CompanyDocuments, notesDocument, string(document))
 	sql := p.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
-	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
+	ctx, cancel := p.cfg.Tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
 	return p.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), version)

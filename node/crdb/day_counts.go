@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/tally"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -132,7 +131,7 @@ func (v *companyView) queueStoredCounts(date attendance.Date, s *tally.Snapshot)
 
 // saveBaseline reads nothing, so on PostgreSQL it holds the company's lock for no round trip, however distant the node is.
 func (db *DB) saveBaseline(ctx context.Context, home region.Name, company, baseline string) error {
-	ctx, cancel := tempo.WithTimeout(ctx, baselinePatience)
+	ctx, cancel := db.cfg.Tempo.WithTimeout(ctx, baselinePatience)
 	defer cancel()
 	return db.transaction(fairshare.For(ctx, company), controlLane.at(string(home)), func(_ context.Context, tx pgx.Tx) error {
 		homeView(tx, home, company).queue(saveBaselineSQL, baseline)

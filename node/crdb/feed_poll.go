@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -78,7 +77,7 @@ func (db *DB) beginNews(ctx context.Context, home string, companies []string) {
 	if len(companies) == 0 {
 		return
 	}
-	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), announcePatience)
+	ctx, cancel := db.cfg.Tempo.WithTimeout(fairshare.Impatient(ctx), announcePatience)
 	defer cancel()
 	err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, region.Name(home), companies)

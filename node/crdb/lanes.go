@@ -13,7 +13,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -91,7 +90,7 @@ func (db *DB) inLane(ctx context.Context, l lane, shares *fairshare.Slots, do fu
 	case l.kind == forReads:
 		return db.inReadSlot(ctx, l.home, do)
 	case l.kind == forSignIn:
-		waiting, cancel := tempo.WithTimeout(fairshare.For(ctx, string(l.step)), signInWait)
+		waiting, cancel := db.cfg.Tempo.WithTimeout(fairshare.For(ctx, string(l.step)), signInWait)
 		defer cancel()
 		return inSlot(waiting, db.signIns, do)
 	case l.kind == forControl && l.home != "":

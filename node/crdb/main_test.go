@@ -85,7 +85,7 @@ type testStore struct {
 func mustOpen(tb testing.TB, server *cluster.Database, url string) *testStore {
 	tb.Helper()
 	longtest.SkipUnlessKept(tb)
-	ctx := tempo.ForTests(longtest.Context(tb))
+	ctx := longtest.Context(tb)
 	db, err := Open(ctx, testConfig(url), testDeps())
 	if err != nil {
 		tb.Fatal(err)
@@ -130,8 +130,10 @@ func (s *testStore) longOnCockroach(reason string) {
 
 func testConfig(url string) Config {
 	// The store has the tempo of tests, as a test's node has. A test of a timeout sets its own.
-	attempt := tempo.Limit(tempo.ForTests(context.Background()), 5*time.Second)
-	return Config{URL: url, ConnectionsPerHome: 4, ReadConnections: 4, ConnectTimeout: 2 * time.Second, AttemptTimeout: attempt}
+	return Config{
+		URL: url, ConnectionsPerHome: 4, ReadConnections: 4, ConnectTimeout: 2 * time.Second,
+		AttemptTimeout: tempo.ForTests().Limit(5 * time.Second), Tempo: tempo.ForTests(),
+	}
 }
 
 func testDeps() Deps {

@@ -10,7 +10,6 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -64,7 +63,7 @@ func (s *testStore) firstPunches(t *testing.T, companies map[string]string) open
 	deps.Meter = sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))
 	cfg := testConfig(s.server.URL("us-east"))
 	cfg.Home = "us-east"
-	cfg.ConnectTimeout = tempo.Limit(s.ctx, cfg.ConnectTimeout) // a warm-up does not repeat a step that times out
+	cfg.ConnectTimeout = cfg.Tempo.Limit(cfg.ConnectTimeout) // a warm-up does not repeat a step that times out
 	db, err := Open(s.ctx, cfg, deps)
 	if err != nil {
 		t.Fatal(err)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // The subtotals of a person's balances are among that person's documents. They are a cache that readers check and renew,
@@ -32,7 +31,7 @@ func (db *DB) saveSubtotals(ctx context.Context, home, company, name string, byE
 	if len(byEmployee) == 0 || !db.storesBaselinesOf(home) {
 		return
 	}
-	ctx, cancel := tempo.WithTimeout(fairshare.Impatient(ctx), subtotalsPatience)
+	ctx, cancel := db.cfg.Tempo.WithTimeout(fairshare.Impatient(ctx), subtotalsPatience)
 	defer cancel()
 	err := db.withCompanyLock(ctx, backgroundLane.at(home), company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		return v.queueDocumentsOfEmployees(name, byEmployee)

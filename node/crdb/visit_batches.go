@@ -25,7 +25,7 @@ var errCrowdedOut = errors.New("one company's rows may have crowded out those of
 func (db *DB) batcherOf(lane visitLane) *visitBatcher {
 	found, ok := db.visitBatchers.Load(lane)
 	if !ok {
-		found, _ = db.visitBatchers.LoadOrStore(lane, readbatch.New(func(ctx context.Context, visits []VisitQuery) (*visitRows, error) {
+		found, _ = db.visitBatchers.LoadOrStore(lane, readbatch.New(db.cfg.Tempo, func(ctx context.Context, visits []VisitQuery) (*visitRows, error) {
 			rows, err := db.readVisits(ctx, []string{lane.home}, lane.look, visits)
 			if err == nil && rows.cutOff && len(rows.companies) > 1 {
 				return nil, errCrowdedOut

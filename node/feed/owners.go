@@ -35,7 +35,7 @@ type owners struct {
 }
 
 func (s *Sender) serveOwners(ctx context.Context, queue webhooks.Queue) {
-	o := &owners{sender: s, queue: queue, http: webhooks.NewClient(false, s.cfg.Timeout, workers, webhooks.FakeDialerOf(ctx))}
+	o := &owners{sender: s, queue: queue, http: webhooks.NewClient(false, s.cfg.Timeout, workers, s.deps.FakeDialer)}
 	defer o.http.CloseIdleConnections()
 	o.watch = &watch[webhooks.Active]{
 		sender: s, news: queue.WebhookNews, read: queue.OwnersWebhooks,

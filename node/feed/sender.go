@@ -101,6 +101,8 @@ type SenderDeps struct {
 	Log    *slog.Logger
 	Meter  metric.MeterProvider
 	Clock  func() time.Time
+	// FakeDialer is nil outside tests.
+	FakeDialer webhooks.FakeDialer
 }
 
 // Sender delivers changes to webhooks, at least once and in order for each employee.
@@ -131,8 +133,8 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 		return nil, err
 	}
 	s := &Sender{
-		cfg: cfg, deps: deps, http: webhooks.NewClient(cfg.Private, cfg.Timeout, workers, nil), failures: rate.Sometimes{Interval: time.Minute},
-		metrics: metrics, stop: func() {},
+		cfg: cfg, deps: deps, http: webhooks.NewClient(cfg.Private, cfg.Timeout, workers, deps.FakeDialer),
+		failures: rate.Sometimes{Interval: time.Minute}, metrics: metrics, stop: func() {},
 	}
 	s.watch = s.watchOperators()
 	s.operators = &loop{sender: s, failure: "a webhook was not served", list: s.listOperators, slots: make(chan struct{}, cfg.Concurrency)}
@@ -142,9 +144,6 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 // Start begins to deliver.
 func (s *Sender) Start(ctx context.Context) error {
 	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
-	if fake := webhooks.FakeDialerOf(ctx); fake != nil {
-		s.http = webhooks.NewClient(s.cfg.Private, s.cfg.Timeout, workers, fake)
-	}
 	s.loops.Go(func() { s.operators.run(ctx) })
 	s.loops.Go(func() { s.serveOwners(ctx, s.deps.Store) })
 	return nil

@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -49,7 +48,7 @@ func (a *API) checkEmployed(c *call) error {
 // applyRoster refuses a caller whose employment has ended. It then checks the call's right again, because the roster may
 // limit a manager to a team that the token does not name.
 func (a *API) applyRoster(c *call) error {
-	ctx, cancel := tempo.WithTimeout(c.ctx, readDeadline)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, readDeadline)
 	defer cancel()
 	if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {
 		return err

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -16,7 +15,7 @@ import (
 // describeCaller answers GET /v1/session. The response grants nothing and must not fail when the database does, so it shows
 // the last known team of a manager if the current one cannot be read within a second.
 func (a *API) describeCaller(c *call) (reply, error) {
-	ctx, cancel := tempo.WithTimeout(c.ctx, time.Second)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, time.Second)
 	defer cancel()
 	_ = a.limitToTeam(ctx, c)
 	id := c.caller

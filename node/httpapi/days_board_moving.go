@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -49,11 +48,11 @@ func (a *API) foldBoard(c *call, home string, q *board.Query, page *board.Page, 
 	}
 	whole := board.Query{Scope: q.Scope, Date: q.Date, Limit: mostFoldedRows}
 	key := whole.CacheKey()
-	if old, found := a.folded.GetIfPresent(key); found && c.at.Sub(old.at) >= tempo.Poll(c.ctx, foldedBoardAge) {
+	if old, found := a.folded.GetIfPresent(key); found && c.at.Sub(old.at) >= a.cfg.Tempo.Poll(foldedBoardAge) {
 		a.folded.Invalidate(key)
 	}
 	load := otter.LoaderFunc[string, foldedBoard](func(ctx context.Context, _ string) (foldedBoard, error) {
-		ctx, cancel := tempo.WithTimeout(ctx, foldPatience)
+		ctx, cancel := a.cfg.Tempo.WithTimeout(ctx, foldPatience)
 		defer cancel()
 		rows, err := a.store.FoldedBoard(ctx, home, whole, c.at)
 		if err != nil {

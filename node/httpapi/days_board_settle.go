@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -60,10 +59,10 @@ func (a *API) settleBoard(c *call, home string, q board.Query, page *board.Page,
 		return
 	}
 	a.settled.Set(key, c.at)
-	ctx, cancel := tempo.WithTimeout(c.ctx, boardPatience)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, boardPatience)
 	defer cancel()
 	// ctx expires before the patience does, so a slow settlement is cancelled instead of continuing in the background.
-	if !a.deps.Settle(ctx, s, tempo.Limit(ctx, readDeadline)).Done {
+	if !a.deps.Settle(ctx, s, a.cfg.Tempo.Limit(readDeadline)).Done {
 		return
 	}
 	fresh := board.Look{Fresh: true}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -65,7 +64,7 @@ func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
 	if r.Only != nil && len(r.Only) == 0 {
 		return timesheet.Settled{Done: true}, nil
 	}
-	ctx, cancel := tempo.WithTimeout(c.ctx, r.patience)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, r.patience)
 	defer cancel()
 	began := time.Now()
 	if deleting, err := a.store.IsDeleting(ctx, string(r.Home), r.Company, r.From); err != nil || deleting {
@@ -76,12 +75,12 @@ func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
 		return timesheet.Settled{}, err
 	}
 	r.From = days.PaidFrom(r.From, r.To, periods)
-	return a.deps.Settle(c.ctx, r.Settlement, tempo.Limit(ctx, r.patience)-time.Since(began)), nil
+	return a.deps.Settle(c.ctx, r.Settlement, a.cfg.Tempo.Limit(r.patience)-time.Since(began)), nil
 }
 
 // mayBePending reports whether anyone's days up to a date may be waiting for a refold.
 func (a *API) mayBePending(c *call, home string, to attendance.Date) bool {
-	ctx, cancel := tempo.WithTimeout(c.ctx, pagePatience)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, pagePatience)
 	defer cancel()
 	pending, err := a.store.FoldsPending(ctx, home, c.caller.Company, to)
 	return pending || err != nil

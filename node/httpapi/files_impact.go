@@ -46,7 +46,10 @@ func (a *API) impact(c *call, draft *effect.Draft) (impact *effect.Impact, err e
 		if err != nil {
 			return err
 		}
-		scope := effect.Scope{Home: region.Name(home), Company: c.caller.Company, Today: co.today(), Now: c.at, Patience: impactPatience, Prices: prices}
+		scope := effect.Scope{
+			Home: region.Name(home), Company: c.caller.Company, Today: co.today(), Now: c.at,
+			Patience: a.cfg.Tempo.Limit(impactPatience), Prices: prices,
+		}
 		impact, err = draft.Preview(c.ctx, a.store, scope)
 		return err
 	})

@@ -27,6 +27,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -42,6 +43,7 @@ type Config struct {
 	Mail         bool          // the node has an SMTP server
 	// Origins are the origins whose pages may call this node from a browser. A node's own pages always may.
 	Origins []string
+	Tempo   tempo.Tempo
 }
 
 // Validate names the field that is wrong.

@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -166,7 +165,7 @@ func (a *API) openPoints(c *call, r *chosenRun) (payroll.OpenPoints, error) {
 // have acted just before the closing. The search reads all of the run's punches. If it fails or takes too long, the list
 // says so, because the rest of the checklist is needed to close and export the run.
 func (a *API) ownPay(c *call, r *chosenRun, end time.Time) payroll.OwnPayItems {
-	ctx, cancel := tempo.WithTimeout(c.ctx, appDeadline/2)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, appDeadline/2)
 	defer cancel()
 	review := payroll.Review{Run: r.Run, End: end, Zone: r.co.location(r.To), Periods: r.calendar.Stored}
 	items, err := a.store.OwnPay(ctx, r.home, c.caller.Company, review)

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )
@@ -204,7 +203,7 @@ func (a *API) matchPIN(c *call, who [2]string, hash, pin string) (bool, error) {
 	if wait > 0 {
 		return false, punch.Retryable(punch.RateLimited, wait, "too many wrong PINs of this employee within a minute", nil)
 	}
-	ctx, cancel := tempo.WithTimeout(c.ctx, pinPatience)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, pinPatience)
 	defer cancel()
 	held, err := a.counterOf(c.limits.costly).take(ctx, c)
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -44,7 +43,7 @@ func (a *API) logImport(c *call, items []item) {
 	}
 
 	// The caller must not be able to avoid the entry by hanging up.
-	ctx, cancel := tempo.WithTimeout(context.WithoutCancel(c.ctx), importLogTimeout)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(context.WithoutCancel(c.ctx), importLogTimeout)
 	defer cancel()
 	if err := a.deps.Imports.LogImport(ctx, c.by(), home, imported); err != nil {
 		a.deps.Log.WarnContext(ctx, "imported punches are recorded, but missing from the history",

@@ -10,7 +10,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -42,7 +41,7 @@ const returnTrip = time.Second
 // forward tries to have a node near the data serve an authenticated call. If it returns neither a forwarded reply nor an
 // error, the call is untouched and this node must serve it. ctx is the call's context without its deadline.
 func (a *API) forward(ctx context.Context, rt *route, c *call) (reply, error) {
-	ctx, cancel := tempo.WithTimeout(ctx, rt.deadline+returnTrip)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(ctx, rt.deadline+returnTrip)
 	defer cancel()
 	if rt.travel == waiting {
 		if a.deps.Draining() {

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -217,7 +216,7 @@ func (a *API) sealPeriods(c *call) (list []seal.Period, err error) {
 }
 
 func (a *API) sealedItems(c *call, q sealing.Query) (page sealing.Page, err error) {
-	ctx, cancel := tempo.WithTimeout(c.ctx, appDeadline)
+	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, appDeadline)
 	defer cancel()
 	err = a.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
 		page, err = a.store.SealedItems(ctx, home, q)

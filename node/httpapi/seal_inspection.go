@@ -11,7 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -182,7 +181,7 @@ func (a *API) inspectDays(c *call, link *inspection.Link) (reply, error) {
 		Next   string                    `json:"next,omitempty"`
 		wireComplete
 	}{wireComplete: co.complete(use.To)}
-	deadline := time.Now().Add(tempo.Limit(c.ctx, appDeadline/3))
+	deadline := time.Now().Add(a.cfg.Tempo.Limit(appDeadline / 3))
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
 		for seen := 0; seen == 0 || (len(body.People) == 0 && seen < maxInspected && time.Now().Before(deadline)); seen += inspectedStep {
 			ids, err := a.store.SealedPeople(c.ctx, home, c.caller.Company, after, inspectedStep)

@@ -20,7 +20,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -131,7 +130,7 @@ func (a *API) serve(rt route) http.Handler {
 		} else if !rt.noSpan {
 			traced, span = a.startSpan(r, pattern, rt.path)
 		}
-		ctx, cancel := tempo.WithTimeout(traced, rt.deadline)
+		ctx, cancel := a.cfg.Tempo.WithTimeout(traced, rt.deadline)
 		defer cancel()
 		c := &call{api: a, ctx: ctx, w: w, r: r, limits: &rt.limits, action: rt.action, at: a.deps.Clock(), buf: buffers.get()}
 		defer buffers.put(c.buf)
@@ -192,7 +191,7 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 		}
 		var cancel context.CancelFunc
 		// The local attempt gets a new deadline, because an unresponsive peer may have used up the first one.
-		c.ctx, cancel = tempo.WithTimeout(ctx, rt.deadline)
+		c.ctx, cancel = a.cfg.Tempo.WithTimeout(ctx, rt.deadline)
 		defer cancel()
 	}
 	if rt.limits.share == linkedCompany {

@@ -16,6 +16,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -104,6 +105,7 @@ type Deps struct {
 	Log   *slog.Logger
 	Meter metric.MeterProvider
 	Clock func() time.Time
+	Tempo tempo.Tempo
 }
 
 // shards is the number of maps over which the sources are spread, so that requests for different sources rarely contend

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -32,7 +31,7 @@ func (t *Tracker) Start(ctx context.Context) {
 }
 
 func (t *Tracker) run(ctx context.Context) {
-	tick := time.NewTicker(tempo.Poll(ctx, t.cfg.Every))
+	tick := time.NewTicker(t.deps.Tempo.Poll(t.cfg.Every))
 	defer tick.Stop()
 	count := time.NewTicker(t.cfg.CountEvery)
 	defer count.Stop()
@@ -156,7 +155,7 @@ func (t *Tracker) write(ctx context.Context, contactEvery time.Duration) {
 }
 
 func (t *Tracker) writeHome(ctx context.Context, home string, list []item) {
-	ctx, cancel := tempo.WithTimeout(ctx, writeTimeout)
+	ctx, cancel := t.deps.Tempo.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	for len(list) > 0 {
 		var rows []item
@@ -221,7 +220,7 @@ func (t *Tracker) notStored(ctx context.Context, home, company string, list []it
 
 // count counts the silent sources of this node's region for the alert.
 func (t *Tracker) count(ctx context.Context) {
-	ctx, cancel := tempo.WithTimeout(ctx, writeTimeout)
+	ctx, cancel := t.deps.Tempo.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	holding, idle, err := t.deps.Store.SilentSources(ctx, string(t.cfg.Region), t.deps.Clock().Add(-t.cfg.SilentAfter))
 	if err != nil {

@@ -30,14 +30,15 @@ func (c *nodeCommand) Run(ctx context.Context) error {
 		return fmt.Errorf("--log-level: %w", err)
 	}
 	log := slog.New(tracing.NewLogHandler(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: level})))
-	n, err := node.New(c.Node, node.Deps{Log: log, Clock: c.clock})
+	deps := node.Deps{Log: log, Clock: c.clock}
+	if c.Development {
+		deps.Tempo = tempo.Named(os.Getenv(tempo.Variable))
+	}
+	n, err := node.New(c.Node, deps)
 	if err != nil {
 		return err
 	}
 	otel.SetErrorHandler(tracing.NewErrorHandler(log))
 	defer runtime.KeepAlive(reserve.New(c.HeapReserve))
-	if c.Development {
-		ctx = tempo.Named(ctx, os.Getenv(tempo.Variable))
-	}
 	return n.Run(ctx)
 }

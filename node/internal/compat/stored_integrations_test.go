@@ -161,18 +161,19 @@ func (s *site) startSender(dial webhooks.FakeDialer) (stop func()) {
 	cfg := feed.DefaultSenderConfig()
 	cfg.Every = 20 * time.Millisecond
 	sender, err := feed.NewSender(cfg, feed.SenderDeps{
-		Store:  kit.Store,
-		Homes:  func() []string { return []string{home} },
-		Owns:   func(string, string) bool { return true },
-		Paused: func() bool { return false },
-		Log:    slog.New(slog.NewTextHandler(s.Output(), nil)),
-		Meter:  metricnoop.NewMeterProvider(),
-		Clock:  time.Now,
+		Store:      kit.Store,
+		FakeDialer: dial,
+		Homes:      func() []string { return []string{home} },
+		Owns:       func(string, string) bool { return true },
+		Paused:     func() bool { return false },
+		Log:        slog.New(slog.NewTextHandler(s.Output(), nil)),
+		Meter:      metricnoop.NewMeterProvider(),
+		Clock:      time.Now,
 	})
 	if err != nil {
 		s.Fatal(err)
 	}
-	if err := sender.Start(webhooks.WithFakeDialer(s.Context(), dial)); err != nil {
+	if err := sender.Start(s.Context()); err != nil {
 		s.Fatal(err)
 	}
 	return func() {

@@ -10,7 +10,6 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 const (
@@ -32,6 +31,7 @@ var errGone = errors.New("the subscription has ended")
 // own messages. A refusal pauses nothing, because a push service also answers 429 for a single subscription.
 type courier struct {
 	messages metric.Int64Counter
+	timeout  time.Duration // of one message
 	running  routine.Group
 
 	mu        sync.Mutex // guards the fields below
@@ -45,8 +45,8 @@ type hostQueue struct {
 	messages int
 }
 
-func newCourier(messages metric.Int64Counter) *courier {
-	return &courier{messages: messages, hosts: make(map[string]*hostQueue), companies: make(map[string]int)}
+func newCourier(messages metric.Int64Counter, timeout time.Duration) *courier {
+	return &courier{messages: messages, timeout: timeout, hosts: make(map[string]*hostQueue), companies: make(map[string]int)}
 }
 
 // hand never blocks.
@@ -58,13 +58,13 @@ func (c *courier) hand(ctx context.Context, company, host string, send func(cont
 	}
 	c.running.Go(func() error {
 		defer c.leave(company, host)
-		c.count(ctx, queue.deliver(ctx, send))
+		c.count(ctx, queue.deliver(ctx, c.timeout, send))
 		return nil
 	})
 }
 
 // deliver returns the outcome.
-func (q *hostQueue) deliver(ctx context.Context, send func(context.Context) error) string {
+func (q *hostQueue) deliver(ctx context.Context, timeout time.Duration, send func(context.Context) error) string {
 	waiting, stop := context.WithTimeout(ctx, longestWait)
 	defer stop()
 	select {
@@ -73,7 +73,7 @@ func (q *hostQueue) deliver(ctx context.Context, send func(context.Context) erro
 	case <-waiting.Done():
 		return "dropped"
 	}
-	ctx, cancel := tempo.WithTimeout(ctx, InstantTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	switch err := send(ctx); {
 	case err == nil:

@@ -77,6 +77,7 @@ type InstantDeps struct {
 	Log     *slog.Logger
 	Meter   metric.MeterProvider
 	Clock   func() time.Time
+	Tempo   tempo.Tempo
 }
 
 const (
@@ -122,7 +123,7 @@ func NewInstant(deps InstantDeps) (*Instant, error) {
 	messages, err := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.push.messages", metric.WithUnit("{message}"),
 		metric.WithDescription("Push messages, notices for webhooks and e-mailed reminders, by outcome: sent, failed, gone (the subscription has ended) or dropped (too many were waiting)."))
 	return &Instant{
-		InstantDeps: deps, courier: newCourier(messages), failures: rate.Sometimes{Interval: time.Minute},
+		InstantDeps: deps, courier: newCourier(messages, deps.Tempo.Limit(InstantTimeout)), failures: rate.Sometimes{Interval: time.Minute},
 		plans: make(map[string]map[string]*plan),
 	}, err
 }
@@ -131,7 +132,7 @@ func NewInstant(deps InstantDeps) (*Instant, error) {
 func (s *Instant) Run(ctx context.Context) {
 	defer s.HTTP.CloseIdleConnections()
 	defer func() { s.warn(ctx, s.courier.wait(), "") }()
-	for pause := time.Duration(0); routine.Sleep(ctx, tempo.Poll(ctx, pause)); {
+	for pause := time.Duration(0); routine.Sleep(ctx, s.Tempo.Poll(pause)); {
 		pause = idleRoundEvery
 		for _, home := range s.Homes() {
 			s.warn(ctx, s.round(ctx, home), "")
@@ -146,7 +147,7 @@ func (s *Instant) round(ctx context.Context, home string) error {
 	if s.Paused() {
 		return nil
 	}
-	listing, cancel := tempo.WithTimeout(ctx, storeTimeout)
+	listing, cancel := s.Tempo.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	list, err := s.Store.WatchedCompanies(listing, home, s.Clock().Add(-newsFor))
 	if err != nil {
@@ -160,7 +161,7 @@ func (s *Instant) round(ctx context.Context, home string) error {
 			continue
 		}
 		p := before[w.Company]
-		if p == nil || p.needsPass(w, s.Clock(), tempo.Poll(ctx, replanEvery)) {
+		if p == nil || p.needsPass(w, s.Clock(), s.Tempo.Poll(replanEvery)) {
 			p = &plan{Watched: w, wake: s.Clock()}
 			due <- p
 		}
@@ -192,7 +193,7 @@ func (s *Instant) serve(ctx context.Context, home string, p *plan) {
 	}
 	began := time.Now()
 	p.passed = s.Clock()
-	pass := instantPass{Instant: s, home: home, company: p.Company, now: p.passed, retry: p.passed.Add(tempo.Poll(ctx, retryEvery))}
+	pass := instantPass{Instant: s, home: home, company: p.Company, now: p.passed, retry: p.passed.Add(s.Tempo.Poll(retryEvery))}
 	if err := pass.run(ctx); err != nil {
 		s.warn(ctx, err, p.Company)
 		pass.wakeAt(pass.retry)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // mostInstant bounds the reminders, and separately the events, of one pass. The rest follow in the next round.
@@ -32,7 +31,7 @@ func (p *instantPass) wakeAt(at time.Time) {
 
 // run reads everything that it needs before it folds, so that little time passes between a reminder's proof and its message.
 func (p *instantPass) run(whole context.Context) (err error) {
-	ctx, cancel := tempo.WithTimeout(whole, 2*storeTimeout)
+	ctx, cancel := p.Tempo.WithTimeout(whole, 2*storeTimeout)
 	defer cancel()
 	if p.audience, err = p.Store.Audience(ctx, p.home, p.company, p.now.Add(-InstantAge), p.now); err != nil {
 		return err

@@ -293,7 +293,7 @@ func TestASeededMorning(t *testing.T) {
 func TestASlowHostDelaysOnlyItsOwnMessages(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		counter, _ := noop.Meter{}.Int64Counter("")
-		c := newCourier(counter)
+		c := newCourier(counter, InstantTimeout)
 		began := time.Now()
 		for range 2 * mostForOne {
 			c.hand(t.Context(), "flood", "slow", func(ctx context.Context) error {

@@ -5,8 +5,7 @@
 // request can miss its deadline, and the test spends most of its time waiting for polls. At the tempo of tests, polls are
 // more frequent and deadlines are longer, each by one factor, so that timers of one kind keep their order.
 //
-// The tempo travels in the context of Node.Run, because the configurations of the released packages must not gain a field
-// that only tests need. Drills, benchmarks and the tests of failover keep the production timers.
+// A node hands its Tempo to each of its parts. Drills, benchmarks and the tests of failover keep the production timers.
 package tempo
 
 import (
@@ -44,53 +43,40 @@ func Script() string {
 // LimitsOnly is the value of Variable for longer time limits without more frequent polls, which suits a distant database.
 const LimitsOnly = "limits"
 
-type key struct{}
+// Tempo scales the timers of a part. The zero value is the tempo of production, which changes nothing.
+type Tempo struct{ quickPolls, longLimits bool }
 
-type setting struct{ quickPolls, longLimits bool }
+// ForTests returns the tempo of tests.
+func ForTests() Tempo { return Tempo{quickPolls: true, longLimits: true} }
 
-// ForTests returns a context with the tempo of tests.
-func ForTests(ctx context.Context) context.Context {
-	return context.WithValue(ctx, key{}, setting{quickPolls: true, longLimits: true})
-}
-
-// Named returns a context with the tempo that a value of Variable asks for.
-func Named(ctx context.Context, value string) context.Context {
-	if value == "" {
-		return ctx
+// Named returns the tempo that a value of Variable asks for.
+func Named(value string) Tempo {
+	switch value {
+	case "":
+		return Tempo{}
+	case LimitsOnly:
+		return Tempo{longLimits: true}
 	}
-	return context.WithValue(ctx, key{}, setting{quickPolls: value != LimitsOnly, longLimits: true})
-}
-
-func of(ctx context.Context) setting {
-	s, _ := ctx.Value(key{}).(setting)
-	return s
-}
-
-// Background returns a new root context with the tempo of ctx, and with none of its other values.
-func Background(ctx context.Context) context.Context {
-	if s := of(ctx); s != (setting{}) {
-		return context.WithValue(context.Background(), key{}, s)
-	}
-	return context.Background()
+	return ForTests()
 }
 
 // Poll returns the interval of a poll whose interval in production is every.
-func Poll(ctx context.Context, every time.Duration) time.Duration {
-	if of(ctx).quickPolls {
+func (t Tempo) Poll(every time.Duration) time.Duration {
+	if t.quickPolls {
 		return every / pollDivisor
 	}
 	return every
 }
 
 // Limit returns the time limit of work whose limit in production is limit.
-func Limit(ctx context.Context, limit time.Duration) time.Duration {
-	if of(ctx).longLimits {
+func (t Tempo) Limit(limit time.Duration) time.Duration {
+	if t.longLimits {
 		return limit * deadlineFactor
 	}
 	return limit
 }
 
 // WithTimeout is context.WithTimeout with the limit that Limit returns.
-func WithTimeout(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
-	return context.WithTimeout(ctx, Limit(ctx, limit))
+func (t Tempo) WithTimeout(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(ctx, t.Limit(limit))
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
@@ -87,7 +86,9 @@ func (d *Deployment) runNode(ctx context.Context, state *cluster.NodeState, sett
 		return err
 	}
 	d.stops = append(d.stops, func(context.Context) error { return log.Close() })
-	n, err := node.New(*settings, node.Deps{Log: slog.New(slog.NewJSONHandler(log, nil)), Clock: time.Now})
+	n, err := node.New(*settings, node.Deps{
+		Log: slog.New(slog.NewJSONHandler(log, nil)), Clock: time.Now, Tempo: tempo.ForTests(), FakeDialer: d.receivers.dial,
+	})
 	if err != nil {
 		return err
 	}
@@ -96,7 +97,7 @@ func (d *Deployment) runNode(ctx context.Context, state *cluster.NodeState, sett
 	var failure error // may be read once ended is closed
 	go func() {
 		defer close(ended)
-		failure = n.Run(webhooks.WithFakeDialer(life, d.receivers.dial))
+		failure = n.Run(life)
 	}()
 	d.stops = append(d.stops, func(context.Context) error {
 		// The node would wait for a connection that the tests' client has opened and never used.

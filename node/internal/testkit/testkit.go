@@ -61,7 +61,7 @@ const launchTimeout = 5 * time.Minute
 // launch runs a deployment in this process, on the first of cluster.TestEngines. It returns when all nodes are ready. The
 // caller must Close the deployment.
 func launch(cfg Config) (*Deployment, error) {
-	ctx, cancel := context.WithTimeout(tempo.ForTests(context.Background()), launchTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), launchTimeout)
 	defer cancel()
 	if cfg.Relay != nil {
 		ctx = sqlrelay.With(ctx, *cfg.Relay)
@@ -199,7 +199,9 @@ func (d *Deployment) URL(region string) string {
 }
 
 // State lists the nodes for the lab's clients.
-func (d *Deployment) State() cluster.State { return cluster.State{Nodes: d.nodes} }
+func (d *Deployment) State() cluster.State {
+	return cluster.State{Nodes: d.nodes, Tempo: tempo.ForTests()}
+}
 
 // DatabaseURL returns the superuser's connection URL from a region.
 func (d *Deployment) DatabaseURL(region string) string { return d.Database.URL(region) }

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/go-json-experiment/json"
-
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // callTimeout is a node's own limit for a read and for a change of attendance, and some more.
@@ -22,7 +20,7 @@ const callTimeout = 10 * time.Second
 func (s *State) Call(ctx context.Context, token, method, path, body string, answer any) error {
 	failed := errors.New("no node answered")
 	for _, n := range s.Nodes {
-		err := call(ctx, token, method, n.PublicURL+path, body, answer)
+		err := s.call(ctx, token, method, n.PublicURL+path, body, answer)
 		if err == nil {
 			return nil
 		}
@@ -31,8 +29,8 @@ func (s *State) Call(ctx context.Context, token, method, path, body string, answ
 	return failed
 }
 
-func call(ctx context.Context, token, method, url, body string, answer any) error {
-	ctx, cancel := tempo.WithTimeout(ctx, callTimeout)
+func (s *State) call(ctx context.Context, token, method, url, body string, answer any) error {
+	ctx, cancel := s.Tempo.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
 	if err != nil {

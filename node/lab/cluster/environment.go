@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // Setup describes an environment as flags.
@@ -41,9 +43,10 @@ type Environment struct {
 	*Cluster
 	Companies     []Company
 	OperatorToken string
-	TracesURL     string // where the newest traces are, if the cluster collects them
-	Binary        string // the punchclock executable
-	Say           Say    // reports progress to a person
+	TracesURL     string      // where the newest traces are, if the cluster collects them
+	Binary        string      // the punchclock executable
+	Say           Say         // reports progress to a person
+	Tempo         tempo.Tempo // becomes State.Tempo
 
 	folder *Folder // for files that are not the cluster's: keys, the list of companies, the ledger
 	wanted bool    // the user asked for the folder, so it stays for good
@@ -133,6 +136,7 @@ func (e *Environment) State() State {
 	state.Companies = e.Companies
 	state.OperatorToken = e.OperatorToken
 	state.TracesURL = e.TracesURL
+	state.Tempo = e.Tempo
 	return state
 }
 

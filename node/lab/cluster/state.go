@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // State describes a running cluster to scripts, to Terraform and to the lab's commands. It is a JSON file.
@@ -29,6 +30,8 @@ type State struct {
 	TracesURL string `json:"traces_url,omitempty"`
 	// Distance describes the round trips between the regions to a person. It is empty without Config.Distance.
 	Distance string `json:"distance,omitempty"`
+	// Tempo scales the time limit of Call.
+	Tempo tempo.Tempo `json:"-"`
 }
 
 // Company is a company whose employees punch.

@@ -11,7 +11,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -286,7 +285,7 @@ func TestDecisionAndCorrectionChangeTheDay(t *testing.T) {
 	_, token, _ := strings.Cut(carla.link(t, "eu-west"), "#token=")
 	state := w.State()
 	body := fmt.Sprintf(`{"id":%q,"employee":"e1003","op":"add","kind":"out","at":%q,"reason":"doctor <b>"}`, idAt(time.Now()), o.at(8, 55).Format(time.RFC3339))
-	if err := state.Call(tempo.ForTests(t.Context()), token, "POST", "/v1/corrections", body, new(any)); err != nil {
+	if err := state.Call(t.Context(), token, "POST", "/v1/corrections", body, new(any)); err != nil {
 		t.Fatal(err)
 	}
 	p := o.board(t)

@@ -119,6 +119,7 @@ func (w *world) start(flags ...string) error {
 	}); err != nil {
 		return err
 	}
+	w.Tempo = tempo.ForTests()
 	w.close = append(w.close, func() error { return w.Close(context.Background()) })
 	if w.db, err = pgxpool.New(ctx, w.DatabaseURL(regions[0])); err != nil {
 		return err
@@ -127,7 +128,7 @@ func (w *world) start(flags ...string) error {
 	// Otherwise a manager would get the setup guide or Today, depending on whether another test has added people yet.
 	state := w.State()
 	for _, c := range state.Companies {
-		if err := state.Call(tempo.ForTests(ctx), c.Token, "PUT", "/v1/company", `{"setup_done":true}`, new(any)); err != nil {
+		if err := state.Call(ctx, c.Token, "PUT", "/v1/company", `{"setup_done":true}`, new(any)); err != nil {
 			return err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/sample"
@@ -46,6 +47,7 @@ func newFarShop(t *testing.T, people ...string) *shop {
 			t.Error(err)
 		}
 	})
+	env.Tempo = tempo.ForTests()
 	s := newShopIn(t, &world{Environment: env, browser: near.browser, profiles: near.profiles}, people...)
 	s.Entry = "ap-south"
 	return s

@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // planJob gives Anna a shift at the site, from 01:00 to 09:00.
@@ -40,7 +39,7 @@ func newBar(t *testing.T, open opener) *shop {
 	}
 	period := fmt.Sprintf(`{"from":%q,"to":%q,"closed":true,"accept_incomplete":true}`, s.DateIn(-11), s.DateIn(-5))
 	state := s.Env.State()
-	if err := state.Call(tempo.ForTests(t.Context()), s.token, "PUT", "/v1/periods/first", period, &object{}); err != nil {
+	if err := state.Call(t.Context(), s.token, "PUT", "/v1/periods/first", period, &object{}); err != nil {
 		t.Fatal(err)
 	}
 	s.planJob(-6, "serving")

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -73,7 +72,7 @@ func TestPayrollFilesEqualTheTotalsAcrossAClosing(t *testing.T) {
 	s.Punch(s.token, "007", "in", s.At(-4*24+1, 30))
 	state := s.Env.State()
 	period := fmt.Sprintf(`{"from":%q,"to":%q,"closed":true,"accept_incomplete":true}`, s.DateIn(-6), s.DateIn(-5))
-	if err := state.Call(tempo.ForTests(t.Context()), s.token, "PUT", "/v1/periods/first", period, &object{}); err != nil {
+	if err := state.Call(t.Context(), s.token, "PUT", "/v1/periods/first", period, &object{}); err != nil {
 		t.Fatal(err)
 	}
 	work(-5, 510)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -30,7 +29,7 @@ func (p person) manager(t *testing.T, method, path string, body, answer any) {
 		if c.ID != p.company {
 			continue
 		}
-		if err := state.Call(tempo.ForTests(t.Context()), c.Token, method, path, string(text), answer); err != nil {
+		if err := state.Call(t.Context(), c.Token, method, path, string(text), answer); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -48,7 +47,7 @@ func (p person) listed(t *testing.T, id string) {
 	state := p.State()
 	wait(t, "the list with "+id, func() bool {
 		var people json.RawMessage
-		if err := state.Call(tempo.ForTests(t.Context()), token, "GET", "/v1/people", "", &people); err != nil {
+		if err := state.Call(t.Context(), token, "GET", "/v1/people", "", &people); err != nil {
 			t.Fatal(err)
 		}
 		return strings.Contains(string(people), `"`+id+`"`)

@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -176,6 +177,7 @@ func releaseWorld(t *testing.T, binary string) *world {
 		t.Fatal(err)
 	}
 	t.Cleanup(db.Close)
+	env.Tempo = tempo.ForTests()
 	return &world{Environment: env, db: db, profiles: env.Path("profiles")}
 }
 

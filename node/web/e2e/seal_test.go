@@ -10,7 +10,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -45,7 +44,7 @@ func (s *shop) closeRun() {
 	s.t.Helper()
 	period := fmt.Sprintf(`{"from":%q,"to":%q,"closed":true,"accept_incomplete":true}`, s.DateIn(-11), s.DateIn(-5))
 	state := s.State()
-	if err := state.Call(tempo.ForTests(s.t.Context()), s.token, "PUT", "/v1/periods/week", period, &object{}); err != nil {
+	if err := state.Call(s.t.Context(), s.token, "PUT", "/v1/periods/week", period, &object{}); err != nil {
 		s.t.Fatal(err)
 	}
 	wait(s.t, "the seal", func() bool {

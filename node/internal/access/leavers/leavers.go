@@ -53,6 +53,7 @@ type Guard struct {
 	companies *otter.Cache[string, *company]
 	queue     chan *company
 	home      func(company string) (region.Home, bool)
+	tempo     tempo.Tempo
 	made      time.Time
 	watches   sync.Map // *watch by region.Name
 }
@@ -96,14 +97,14 @@ func (l *list) of(person string) limit {
 }
 
 // New makes a Guard. The refreshes that punches request happen only while Run is running. home must not block.
-func New(read Read, home func(company string) (region.Home, bool)) *Guard {
+func New(read Read, home func(company string) (region.Home, bool), t tempo.Tempo) *Guard {
 	companies := otter.Must(&otter.Options[string, *company]{
 		MaximumWeight: maxCached,
 		Weigher: func(_ string, c *company) uint32 {
 			return uint32(1 + len(c.list.Load().limits))
 		},
 	})
-	return &Guard{read: read, home: home, made: time.Now(), queue: make(chan *company, maxQueued), companies: companies}
+	return &Guard{read: read, home: home, tempo: t, made: time.Now(), queue: make(chan *company, maxQueued), companies: companies}
 }
 
 // Run refreshes the companies that punches have asked for, until ctx ends.
@@ -113,7 +114,7 @@ func (g *Guard) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case c := <-g.queue:
-			bounded, cancel := tempo.WithTimeout(ctx, refreshTimeout)
+			bounded, cancel := g.tempo.WithTimeout(ctx, refreshTimeout)
 			_ = g.refresh(bounded, c) // after a failure, the next punch requests another refresh
 			cancel()
 			c.queued.Store(false)

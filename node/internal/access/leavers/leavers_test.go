@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -27,7 +28,7 @@ func TestWhatALeaverMaySend(t *testing.T) {
 	end := now.AddDate(0, 0, -3)
 	g := New(func(context.Context, string) (access.Limits, error) {
 		return access.Limits{Ends: map[string]time.Time{"lea": end}}, nil
-	}, inEast)
+	}, inEast, tempo.Tempo{})
 	deputy := auth.Identity{Company: "acme", OwnID: "ben", Sponsor: "lea", Role: auth.Manager}
 	wantCode(t, "a read on the last day", g.Check(t.Context(), lea, end.Add(-time.Second)), "")
 	wantCode(t, "a read afterwards", g.Check(t.Context(), lea, end), punch.Forbidden)
@@ -50,7 +51,7 @@ func TestWhatALeaverMaySend(t *testing.T) {
 func TestAPunchNeverWaitsForTheRoster(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		database := make(chan map[string]time.Time)
-		g := New(func(context.Context, string) (access.Limits, error) { return access.Limits{Ends: <-database}, nil }, inEast)
+		g := New(func(context.Context, string) (access.Limits, error) { return access.Limits{Ends: <-database}, nil }, inEast, tempo.Tempo{})
 		go g.Run(t.Context())
 		press := func() error {
 			synctest.Wait()
@@ -70,7 +71,7 @@ func TestAPunchNeverWaitsForTheRoster(t *testing.T) {
 func TestOnlyPunchesPassWithoutTheRoster(t *testing.T) {
 	g := New(func(context.Context, string) (access.Limits, error) {
 		return access.Limits{}, punch.Errorf(punch.Unavailable, "down")
-	}, inEast)
+	}, inEast, tempo.Tempo{})
 	_, err := g.Team(t.Context(), lea)
 	wantCode(t, "her team", err, punch.Unavailable)
 	wantCode(t, "a read", g.Check(t.Context(), lea, time.Now()), punch.Unavailable)
@@ -114,7 +115,7 @@ func TestAWatchedHomeNeedsNoReadPerCompany(t *testing.T) {
 			var r rosters
 			g := New(func(context.Context, string) (access.Limits, error) {
 				return access.Limits{}, punch.Errorf(ownRead, "read")
-			}, inEast)
+			}, inEast, tempo.Tempo{})
 			go g.Watch(t.Context(), &r, func() []region.Name { return []region.Name{"west", "east"} })
 			time.Sleep(2*trustFor + time.Second)
 			wantCode(t, "after idle hours", g.Check(t.Context(), lea, time.Now()), "")

@@ -10,7 +10,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/store/lookback"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -56,7 +55,7 @@ type watch struct {
 func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Name) {
 	var polls sync.WaitGroup
 	defer polls.Wait()
-	for tick := time.Tick(tempo.Poll(ctx, pollEvery)); ; {
+	for tick := time.Tick(g.tempo.Poll(pollEvery)); ; {
 		for _, home := range homes() {
 			first := &watch{guard: g, store: store, home: home, changes: lookback.Cursor{FullEvery: lookback.Never}}
 			// No list was read before the Guard was made, so that moment counts as the first poll.

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // TokenOf returns a development token that carries its own role.
@@ -61,7 +60,7 @@ func (s *Shop) Holds(token string, roles ...string) {
 		var got struct {
 			Roles []string `json:"roles"`
 		}
-		err := state.Call(tempo.ForTests(s.T.Context()), token, "GET", "/v1/session", "", &got)
+		err := state.Call(s.T.Context(), token, "GET", "/v1/session", "", &got)
 		if slices.Equal(got.Roles, roles) && (err == nil || strings.Contains(err.Error(), "sign in again")) {
 			return
 		}

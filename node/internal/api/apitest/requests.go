@@ -15,8 +15,6 @@ import (
 	"github.com/getkin/kin-openapi/openapi3filter"
 	"github.com/getkin/kin-openapi/routers"
 	"github.com/getkin/kin-openapi/routers/legacy"
-
-	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 // contractFile finds the OpenAPI document from the folder of any package under node.
@@ -139,7 +137,7 @@ func (s *Shop) PostAs(token, path string, body any) {
 		Refused []any `json:"refused"`
 	}
 	state := s.Env.State()
-	if err := state.Call(tempo.ForTests(s.T.Context()), token, "POST", path, string(text), &answer); err != nil || len(answer.Refused) > 0 {
+	if err := state.Call(s.T.Context(), token, "POST", path, string(text), &answer); err != nil || len(answer.Refused) > 0 {
 		s.T.Fatalf("POST %s %s: %v, refused %v", path, text, err, answer.Refused)
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
-	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -92,7 +91,7 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 	if scope.Prices != nil {
 		c.Cost = &Cost{Currency: scope.Prices.Currency}
 	}
-	limited, cancel := tempo.WithTimeout(ctx, scope.Patience)
+	limited, cancel := context.WithTimeout(ctx, scope.Patience)
 	defer cancel()
 	err := c.run(limited)
 	if err != nil && (limited.Err() != nil || errors.Is(err, errTooManyDays)) {

@@ -38,20 +38,6 @@ func Public(a netip.Addr) bool {
 // holds the rule on private addresses.
 type FakeDialer func(ctx context.Context, replaced *net.Dialer, address string) (net.Conn, error)
 
-type fakeDialerKey struct{}
-
-// WithFakeDialer makes a node that runs under the returned context use dial. The dialer travels in the context so that no
-// setting can name it. Only tests and the test kit call this function.
-func WithFakeDialer(ctx context.Context, dial FakeDialer) context.Context {
-	return context.WithValue(ctx, fakeDialerKey{}, dial)
-}
-
-// FakeDialerOf returns the dialer given to WithFakeDialer, or nil.
-func FakeDialerOf(ctx context.Context) FakeDialer {
-	dial, _ := ctx.Value(fakeDialerKey{}).(FakeDialer)
-	return dial
-}
-
 // ErrPrivate says that a webhook's name resolves to an address that is not public.
 var ErrPrivate = errors.New("the address is not public")
 

@@ -47,6 +47,7 @@ type Deps struct {
 	Rest  func(ctx context.Context, home region.Name, took time.Duration) bool
 	Log   *slog.Logger
 	Meter metric.MeterProvider
+	Tempo tempo.Tempo
 }
 
 // Sealer appends the entries that closings, reopenings and adjustments call for. It polls the database for companies with
@@ -130,7 +131,7 @@ func (s *Sealer) Run(ctx context.Context) {
 			waiting = append(waiting, j)
 		}
 	}
-	poll := time.Tick(tempo.Poll(ctx, pollEvery))
+	poll := time.Tick(s.deps.Tempo.Poll(pollEvery))
 	ready := make(chan struct{})
 	close(ready)
 	for ctx.Err() == nil {
@@ -160,7 +161,7 @@ func (s *Sealer) poll(ctx context.Context, add func(job)) {
 		if !s.able() {
 			continue
 		}
-		attempt, cancel := tempo.WithTimeout(ctx, pollEvery)
+		attempt, cancel := s.deps.Tempo.WithTimeout(ctx, pollEvery)
 		cursor := s.searched[home]
 		due, err := s.deps.Store.SealsDue(attempt, home, cursor.Next(time.Now()), duePage)
 		cancel()

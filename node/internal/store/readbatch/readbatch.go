@@ -52,6 +52,7 @@ const (
 // fault, and this company then reads alone for a while.
 type Batcher[Q, R any] struct {
 	read    func(context.Context, []Q) (R, error)
+	tempo   tempo.Tempo
 	pace    *rate.Limiter
 	turns   chan struct{}
 	rereads chan struct{}
@@ -72,9 +73,10 @@ type exile struct {
 }
 
 // New returns a Batcher that calls read for each batch. The caller must Close it.
-func New[Q, R any](read func(context.Context, []Q) (R, error)) *Batcher[Q, R] {
+func New[Q, R any](t tempo.Tempo, read func(context.Context, []Q) (R, error)) *Batcher[Q, R] {
 	return &Batcher[Q, R]{
-		read: read, pace: rate.NewLimiter(rate.Every(spacing), burst), turns: make(chan struct{}, atOnce), rereads: make(chan struct{}, rereadsAtOnce),
+		read: read, tempo: t, pace: rate.NewLimiter(rate.Every(spacing), burst),
+		turns: make(chan struct{}, atOnce), rereads: make(chan struct{}, rereadsAtOnce),
 	}
 }
 
@@ -132,10 +134,10 @@ func (b *Batcher[Q, R]) isApart(company string) bool {
 }
 
 func (b *Batcher[Q, R]) run(ctx context.Context, next *Batch[Q, R]) {
-	time.Sleep(tempo.Poll(ctx, b.pace.Reserve().Delay()))
+	time.Sleep(b.tempo.Poll(b.pace.Reserve().Delay()))
 	b.turns <- struct{}{}
 	defer func() { <-b.turns }()
-	ctx, cancel := tempo.WithTimeout(ctx, timeout)
+	ctx, cancel := b.tempo.WithTimeout(ctx, timeout)
 	defer cancel()
 	b.queue.Run(ctx, func(ctx context.Context, queries []Q) (R, error) { return b.readAndJudge(ctx, next.company, queries) })
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -35,7 +36,7 @@ type database struct {
 
 func newDatabase(t *testing.T) *database {
 	db := new(database)
-	db.Batcher = New(func(ctx context.Context, companies []string) (time.Time, error) {
+	db.Batcher = New(tempo.Tempo{}, func(ctx context.Context, companies []string) (time.Time, error) {
 		db.reads.Add(1)
 		if db.failing && time.Now().Before(db.back) {
 			return time.Time{}, errBadRow
@@ -158,7 +159,7 @@ func TestAnOutageDoesNotKeepEveryCompanyApart(t *testing.T) {
 }
 
 func TestAPanicOfAReadFailsOnlyItsCaller(t *testing.T) {
-	b := New(func(context.Context, []string) (string, error) { panic("broken") })
+	b := New(tempo.Tempo{}, func(context.Context, []string) (string, error) { panic("broken") })
 	defer b.Close()
 	_, err := b.Read(fairshare.For(t.Context(), "cafe"), "anna")
 	if _, contained := errors.AsType[*routine.PanicError](err); !contained {

@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -212,7 +213,7 @@ func (n *node) startLeavers(t *testing.T, reads dispatch.Reads) *leavers.Guard {
 			return err
 		})
 		return limits, err
-	}, n.directory.Known)
+	}, n.directory.Known, tempo.Tempo{})
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
 	running.Go(func() { guard.Watch(t.Context(), n.db, homes) })
