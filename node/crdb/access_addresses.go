@@ -55,14 +55,15 @@ func (db *DB) CheckAddress(ctx context.Context, h signin.Holders, address string
 }
 
 // OfferToAddress implements signin.Store.
-func (db *DB) OfferToAddress(ctx context.Context, h signin.Holders, address, code string) (signin.Ticket, error) {
-	return db.offer(ctx, enteringMailCode, h.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
+func (db *DB) OfferToAddress(ctx context.Context, h signin.Holders, address, code string, arrival signin.Arrival) (signin.Ticket, error) {
+	decide := func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
 		facts, err := readSignInFacts(ctx, v, h.Employees...)
 		if err == nil {
 			facts, err = facts.ForAddress(address)
 		}
 		return &facts, facts.SessionByAddress(), err
-	})
+	}
+	return db.offer(ctx, enteringMailCode, h.Company, code, arrival, decide)
 }
 
 const confirmAddressesSQL = `UPDATE employees AS e SET confirmed_email = e.email WHERE HERE(e) AND e.employee_id = ANY ($4::text[])`

@@ -44,17 +44,18 @@ const signInWait = 5 * time.Second
 // decideSession loads the facts about a sign-in, and returns them with the session that they allow.
 type decideSession func(context.Context, *companyView) (*signin.Facts, signin.Session, error)
 
-// offer stores the ticket of a sign-in. If the context has an Arrival, it redeems the ticket in the same transaction.
+// offer stores the ticket of a sign-in. If arrival has a token, it redeems the ticket in the same transaction.
 //
 // A revocation must either end the new code or prevent it. On CockroachDB the serializable transactions ensure that, so a
 // sign-in does not take the company's lock, which would hold up its folds and changes during the trips to a GLOBAL table.
 // PostgreSQL needs the lock, and holds it for milliseconds.
-func (db *DB) offer(ctx context.Context, step signInStep, company, code string, decide decideSession) (o signin.Ticket, err error) {
+func (db *DB) offer(
+	ctx context.Context, step signInStep, company, code string, arrival signin.Arrival, decide decideSession,
+) (o signin.Ticket, err error) {
 	findHome := db.lockAccess
 	if db.Engine == CockroachDB {
 		findHome = db.auditHome
 	}
-	arrival := signin.ArrivalOf(ctx)
 	err = db.transaction(ctx, signInLane(step), func(ctx context.Context, tx pgx.Tx) error {
 		home, err := findHome(ctx, tx, company)
 		if err != nil {

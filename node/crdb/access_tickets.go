@@ -70,10 +70,10 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 }
 
 // PreviewCode implements signin.Store.
-func (db *DB) PreviewCode(ctx context.Context, code string) (o signin.Ticket, err error) {
+func (db *DB) PreviewCode(ctx context.Context, code string, arrival signin.Arrival) (o signin.Ticket, err error) {
 	digest, _ := enrol.CodeDigest(code)
 	list, err := db.sessions(ctx, `code = $1 AND ends_at > now() AND (token IS NULL AND code_ends_at > now() OR token = $2)`,
-		digest, signin.ArrivalOf(ctx).Token)
+		digest, arrival.Token)
 	if err != nil {
 		return o, err
 	}
@@ -122,8 +122,8 @@ func (db *DB) FindCredential(ctx context.Context, digest string) (signin.Credent
 }
 
 // OfferToCredential implements signin.Store.
-func (db *DB) OfferToCredential(ctx context.Context, c signin.Credential, code string) (signin.Ticket, error) {
-	return db.offer(ctx, showingCredential, c.Company, code, func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
+func (db *DB) OfferToCredential(ctx context.Context, c signin.Credential, code string, arrival signin.Arrival) (signin.Ticket, error) {
+	decide := func(ctx context.Context, v *companyView) (*signin.Facts, signin.Session, error) {
 		if c.Spends != "" {
 			queueSpending(v.tx, c.Spends)
 		}
@@ -133,7 +133,8 @@ func (db *DB) OfferToCredential(ctx context.Context, c signin.Credential, code s
 		}
 		session, err := ways.SessionByCredential(c.Digest)
 		return &ways.Facts, session, err
-	})
+	}
+	return db.offer(ctx, showingCredential, c.Company, code, arrival, decide)
 }
 
 // redeemCode finishes the transaction in which a code becomes a session. It applies the rules of signin.Facts.Redeem. If

@@ -26,7 +26,7 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if err != nil {
 		return nil, err
 	}
-	if err := db.permitChange(ctx, r.Company, c); err != nil {
+	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
 	if c, err = db.withBankPayouts(ctx, r.Company, c); err != nil {
@@ -49,11 +49,11 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 }
 
 // permitChange asks the table of states for a change that no route has asked it for, such as a command's.
-func (db *DB) permitChange(ctx context.Context, company string, c change.Change) error {
-	if state.WasAsked(ctx) {
+func (db *DB) permitChange(ctx context.Context, r *change.Request, c change.Change) error {
+	if r.StatesAsked {
 		return nil
 	}
-	row, err := db.Company(ctx, company)
+	row, err := db.Company(ctx, r.Company)
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -126,7 +127,7 @@ func TestAnInvitationOfAnOlderNodeIsCheckedWhenItIsUsed(t *testing.T) {
 			{person: "tom", role: auth.Employee, stored: " "},
 		} {
 			code := regexp.MustCompile(`#code=(\S+)`).FindStringSubmatch(messages[c.person])[1]
-			ticket, err := m.DB.PreviewCode(m.ctx, code)
+			ticket, err := m.DB.PreviewCode(m.ctx, code, signin.Arrival{})
 			if punch.CodeOf(err) != c.refusal || (err == nil && ticket.Role != c.role) {
 				t.Errorf("the preview for %s has the role %q, %v; want %+v", c.person, ticket.Role, err, c)
 			}

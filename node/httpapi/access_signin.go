@@ -84,26 +84,31 @@ type wireArrival struct {
 	Token string `json:"token"`
 }
 
-// arrive passes the device's token, if there is one, to the sign-in that uses the call's context.
-func (w wireArrival) arrive(c *call) error {
+// arrival returns the zero value if the device has sent no token.
+func (w wireArrival) arrival(c *call) (signin.Arrival, error) {
 	if w.Token == "" {
-		return nil
+		return signin.Arrival{}, nil
 	}
 	token, ok := enrol.TokenDigest(w.Token)
 	if !ok {
-		return errTokenForm()
+		return signin.Arrival{}, errTokenForm()
 	}
-	c.ctx = signin.WithArrival(c.ctx, signin.Arrival{Token: token, Platform: access.Platform(c.r.UserAgent())})
-	return nil
+	return signin.Arrival{Token: token, Platform: access.Platform(c.r.UserAgent())}, nil
+}
+
+// wireProof is a request body that embeds wireArrival.
+type wireProof interface {
+	arrival(*call) (signin.Arrival, error)
 }
 
 // proving is signingIn for a route at which a device proves who its person is, and gets tickets.
-func proving[W interface{ arrive(*call) error }](answer func(*call, W) (any, error)) handler {
+func proving[W wireProof](answer func(*call, W, signin.Arrival) (any, error)) handler {
 	return signingIn(func(c *call, w W) (any, error) {
-		if err := w.arrive(c); err != nil {
+		arrival, err := w.arrival(c)
+		if err != nil {
 			return nil, err
 		}
-		return answer(c, w)
+		return answer(c, w, arrival)
 	})
 }
 
@@ -120,28 +125,28 @@ func (a *API) signInWays(*call, struct{}) (any, error) {
 }
 
 func (a *API) previewCode(c *call, w wireTyped) (any, error) {
-	return a.deps.SignIn.PreviewCode(c.ctx, w.Code)
+	return a.deps.SignIn.PreviewCode(c.ctx, w.Code, signin.Arrival{})
 }
 
 func (a *API) askByMail(c *call, w wireMailRequest) (any, error) {
 	return nil, a.deps.SignIn.AskByMail(c.ctx, w.Email, w.Request, w.Language)
 }
 
-func (a *API) signInByMail(c *call, w wireMailCode) (any, error) {
-	tickets, err := a.deps.SignIn.ByMail(c.ctx, w.Request, w.Code)
+func (a *API) signInByMail(c *call, w wireMailCode, arrival signin.Arrival) (any, error) {
+	tickets, err := a.deps.SignIn.ByMail(c.ctx, w.Request, w.Code, arrival)
 	return wireTickets{tickets}, err
 }
 
-func (a *API) signInByRecoveryCode(c *call, w wireRecoveryCode) (any, error) {
-	return oneTicket(a.deps.SignIn.ByRecoveryCode(c.ctx, w.Code))
+func (a *API) signInByRecoveryCode(c *call, w wireRecoveryCode, arrival signin.Arrival) (any, error) {
+	return oneTicket(a.deps.SignIn.ByRecoveryCode(c.ctx, w.Code, arrival))
 }
 
 func (a *API) beginPasskey(c *call, _ struct{}) (any, error) {
 	return asJSON(a.deps.SignIn.BeginPasskey(c.ctx))
 }
 
-func (a *API) signInByPasskey(c *call, w wireAssertion) (any, error) {
-	return oneTicket(a.deps.SignIn.ByPasskey(c.ctx, w.Credential))
+func (a *API) signInByPasskey(c *call, w wireAssertion, arrival signin.Arrival) (any, error) {
+	return oneTicket(a.deps.SignIn.ByPasskey(c.ctx, w.Credential, arrival))
 }
 
 func (a *API) ownAccount(c *call, _ struct{}) (any, error) {

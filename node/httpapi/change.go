@@ -17,7 +17,7 @@ func (a *API) apply(c *call, how roster.Change, what change.Change) (*change.Pla
 // changeRequest returns the request for a change to the caller's company.
 func (c *call) changeRequest(how roster.Change) change.Request {
 	how.Company = c.caller.Company
-	return change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch(), Observe: c.observe}
+	return change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch(), Observe: c.observe, StatesAsked: c.statesAsked}
 }
 
 // answerApplied is apply for a route that responds with 204.
@@ -28,6 +28,8 @@ func (a *API) answerApplied(c *call, how roster.Change, what change.Change) (rep
 
 // applyToTimesheet makes a change to corrections or periods, as the caller. seen is change.Request.Seen.
 func (a *API) applyToTimesheet(c *call, home, seen string, what change.Change) (*change.Plan, error) {
-	request := &change.Request{Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home), Seen: seen}
+	request := &change.Request{
+		Change: roster.Change{Company: c.caller.Company}, By: c.by(), Home: region.Name(home), Seen: seen, StatesAsked: c.statesAsked,
+	}
 	return a.store.Apply(c.ctx, request, what)
 }

@@ -30,9 +30,7 @@ func actionOfRoute(rt *route) state.Action {
 
 // checkStates refuses a request that the company's states forbid. Package dispatch does that for punches.
 func (a *API) checkStates(rt *route, c *call) error {
-	if rt.method != http.MethodGet {
-		c.ctx = state.Asked(c.ctx)
-	}
+	c.statesAsked = rt.method != http.MethodGet
 	return a.deps.Homes.KnownStates(c.ctx, c.caller.Company).Check(rt.asks)
 }
 

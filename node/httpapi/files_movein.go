@@ -37,7 +37,8 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	}
 
 	return a.withImportBody(c, func() (reply, error) {
-		if in.Roster, err = rosterfile.Begin(c.ctx, a.store, change.Request{Change: how, By: c.by(), Observe: c.observe}, c.at); err != nil {
+		request := change.Request{Change: how, By: c.by(), Observe: c.observe, StatesAsked: c.statesAsked}
+		if in.Roster, err = rosterfile.Begin(c.ctx, a.store, request, c.at); err != nil {
 			return reply{}, changeError(err)
 		}
 		result, err := read(in, c.ctx, bytes.NewReader(c.buf.Bytes()))

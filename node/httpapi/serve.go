@@ -83,6 +83,8 @@ type call struct {
 	inspector bool
 	// observe gets the plans of the call's dry runs, if it asks for their impact.
 	observe func(*change.Plan)
+	// statesAsked becomes change.Request.StatesAsked. Only checkStates sets it.
+	statesAsked bool
 }
 
 // reply is the result of a route's handler. The response body is in the call's buf.

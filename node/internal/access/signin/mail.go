@@ -109,7 +109,7 @@ func (s *Service) sendIfKnown(ctx context.Context, l Letter) error {
 }
 
 // ByMail returns a ticket for each company in which the address belongs to someone now.
-func (s *Service) ByMail(ctx context.Context, request, code string) ([]Ticket, error) {
+func (s *Service) ByMail(ctx context.Context, request, code string, arrival Arrival) ([]Ticket, error) {
 	code = plain(code)
 	answer := Digest("answer", request, code)
 	c, err := s.TryChallenge(ctx, Digest("request", request), answer, mailGuesses)
@@ -124,11 +124,13 @@ func (s *Service) ByMail(ctx context.Context, request, code string) ([]Ticket, e
 		return nil, err
 	}
 	if len(companies) > 1 {
-		ctx = WithArrival(ctx, Arrival{}) // the person chooses first, and a token serves only one session
+		arrival = Arrival{} // the person chooses first, and a token serves only one session
 	}
 	return eachCompany(ctx, companies, func(ctx context.Context, h Holders) (Ticket, error) {
 		ticket := ticketCode(request, code, h.Company)
-		return s.unlessBegun(ctx, ticket, func() (Ticket, error) { return s.OfferToAddress(ctx, h, c.Address, ticket) })
+		return s.unlessBegun(ctx, ticket, arrival, func() (Ticket, error) {
+			return s.OfferToAddress(ctx, h, c.Address, ticket, arrival)
+		})
 	})
 }
 

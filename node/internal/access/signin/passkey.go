@@ -209,7 +209,7 @@ func (s *Service) resumeAssertion(ctx context.Context, text string) (ceremony we
 }
 
 // ByPasskey checks an assertion. It keeps no signature counter, because synced passkeys have none.
-func (s *Service) ByPasskey(ctx context.Context, response []byte) (Ticket, error) {
+func (s *Service) ByPasskey(ctx context.Context, response []byte, arrival Arrival) (Ticket, error) {
 	signed, err := protocol.ParseCredentialRequestResponseBytes(response)
 	if err != nil {
 		return Ticket{}, punch.InvalidField("credential", "must be the JSON of a PublicKeyCredential: %v", err)
@@ -238,8 +238,8 @@ func (s *Service) ByPasskey(ctx context.Context, response []byte) (Ticket, error
 	c.Spends = spends
 	// The challenge is spent, so only the device that has got the session can repeat the request, by naming its token.
 	code := enrol.NewCode()
-	if token := ArrivalOf(ctx).Token; token != "" {
-		code = ticketCode(signed.Response.CollectedClientData.Challenge, token)
+	if arrival.Token != "" {
+		code = ticketCode(signed.Response.CollectedClientData.Challenge, arrival.Token)
 	}
-	return s.unlessBegun(ctx, code, func() (Ticket, error) { return s.OfferToCredential(ctx, c, code) })
+	return s.unlessBegun(ctx, code, arrival, func() (Ticket, error) { return s.OfferToCredential(ctx, c, code, arrival) })
 }

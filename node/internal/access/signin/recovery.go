@@ -38,13 +38,13 @@ func (s *Service) NewRecoveryCodes(ctx context.Context, by Caller) ([]string, er
 }
 
 // ByRecoveryCode returns the ticket for a recovery code. The code stays valid until the ticket is redeemed.
-func (s *Service) ByRecoveryCode(ctx context.Context, code string) (Ticket, error) {
+func (s *Service) ByRecoveryCode(ctx context.Context, code string, arrival Arrival) (Ticket, error) {
 	ticket := ticketCode(plain(code))
-	return s.unlessBegun(ctx, ticket, func() (Ticket, error) {
+	return s.unlessBegun(ctx, ticket, arrival, func() (Ticket, error) {
 		c, err := s.FindCredential(ctx, Digest(Recovery, plain(code)))
 		if err != nil {
 			return Ticket{}, err
 		}
-		return s.OfferToCredential(ctx, c, ticket)
+		return s.OfferToCredential(ctx, c, ticket, arrival)
 	})
 }

@@ -77,10 +77,10 @@ func (s *Service) Ways() Ways {
 
 // unlessBegun returns the result of a sign-in whose ticket has a known code. After a refusal it looks whether the device has
 // already redeemed that code, because a device repeats its request if the response is lost.
-func (s *Service) unlessBegun(ctx context.Context, code string, signIn func() (Ticket, error)) (Ticket, error) {
+func (s *Service) unlessBegun(ctx context.Context, code string, arrival Arrival, signIn func() (Ticket, error)) (Ticket, error) {
 	o, err := signIn()
-	if punch.CodeOf(err) == punch.NotFound && ArrivalOf(ctx).Token != "" {
-		return s.PreviewCode(ctx, code)
+	if punch.CodeOf(err) == punch.NotFound && arrival.Token != "" {
+		return s.PreviewCode(ctx, code, arrival)
 	}
 	return o, err
 }

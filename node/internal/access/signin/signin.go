@@ -108,24 +108,11 @@ type Credential struct {
 }
 
 // Arrival describes a device that wants its session at once. If a sign-in leads to only one company, its ticket is then
-// redeemed for the device's token. POST /v1/session with that code and token only repeats the result.
+// redeemed for the device's token. POST /v1/session with that code and token only repeats the result. With
+// the zero value, no ticket is redeemed.
 type Arrival struct {
 	Token    string // a digest
 	Platform string
-}
-
-type arrivalKey struct{}
-
-// WithArrival returns a context in which tickets are redeemed at once. The Arrival travels in the context because the
-// methods of Service and Store are released.
-func WithArrival(ctx context.Context, a Arrival) context.Context {
-	return context.WithValue(ctx, arrivalKey{}, a)
-}
-
-// ArrivalOf returns what WithArrival has set, or the zero value.
-func ArrivalOf(ctx context.Context) Arrival {
-	a, _ := ctx.Value(arrivalKey{}).(Arrival)
-	return a
 }
 
 // Challenge is a sign-in that has begun. Address is a digest, and empty for a passkey.
@@ -147,8 +134,8 @@ type Database interface {
 
 // Store is the released part of Database. Its methods return Refused for whatever they do not find.
 type Store interface {
-	// PreviewCode returns the ticket of a code that is unused, or that the context's Arrival has redeemed.
-	PreviewCode(ctx context.Context, code string) (Ticket, error)
+	// PreviewCode returns the ticket of a code that is unused, or that the arriving device has redeemed.
+	PreviewCode(ctx context.Context, code string, arrival Arrival) (Ticket, error)
 	// AddChallenge stores a challenge, within the limits on e-mails. It returns false if an earlier request has already
 	// stored the challenge.
 	AddChallenge(ctx context.Context, c Challenge) (bool, error)
@@ -161,9 +148,9 @@ type Store interface {
 	// HoldersOf reads the index of addresses, which is only a hint. CheckAddress and OfferToAddress check the roster.
 	HoldersOf(ctx context.Context, address string) ([]Holders, error)
 	CheckAddress(ctx context.Context, h Holders, address string) error
-	OfferToAddress(ctx context.Context, h Holders, address, code string) (Ticket, error)
+	OfferToAddress(ctx context.Context, h Holders, address, code string, arrival Arrival) (Ticket, error)
 	FindCredential(ctx context.Context, digest string) (Credential, error)
-	OfferToCredential(ctx context.Context, c Credential, code string) (Ticket, error)
+	OfferToCredential(ctx context.Context, c Credential, code string, arrival Arrival) (Ticket, error)
 
 	OwnAccount(ctx context.Context, by Caller) (Account, error)
 	AddDeviceCode(ctx context.Context, by Caller, code string) error

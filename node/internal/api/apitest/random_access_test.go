@@ -154,7 +154,7 @@ func (g *accessGame) signInByMail(t turn) bool {
 		return false
 	}
 	holders := signin.Holders{Company: g.Company, Employees: []string{t.target}}
-	ticket, err := g.db.OfferToAddress(g.T.Context(), holders, signin.AddressDigest(g.address[t.target]), enrol.NewCode())
+	ticket, err := g.db.OfferToAddress(g.T.Context(), holders, signin.AddressDigest(g.address[t.target]), enrol.NewCode(), signin.Arrival{})
 	return g.allowed(err) && g.hold(secret{holder: g.reader(t.target), subject: t.target, code: ticket.Code})
 }
 
@@ -228,7 +228,7 @@ func (g *accessGame) signOut(t turn) bool {
 func (g *accessGame) use(s *secret) {
 	if s.passkey != "" {
 		key := signin.Credential{Digest: s.passkey, Company: g.Company, Subject: s.subject}
-		if ticket, err := g.db.OfferToCredential(g.T.Context(), key, enrol.NewCode()); g.allowed(err) {
+		if ticket, err := g.db.OfferToCredential(g.T.Context(), key, enrol.NewCode(), signin.Arrival{}); g.allowed(err) {
 			g.hold(secret{holder: s.holder, subject: s.subject, code: ticket.Code, dead: s.dead})
 		}
 		return
