@@ -12,9 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/alecthomas/kong"
-
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/executable"
 )
 
@@ -197,19 +195,8 @@ func checkSettings(t *testing.T, settings string) {
 	if err := os.WriteFile(file, []byte(settings), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	var app struct {
-		Settings kong.ConfigFlag
-		Node     config.Node `cmd:""`
-	}
-	parser, err := kong.New(&app, config.Options()...)
-	if err != nil {
-		t.Fatal(err)
-	}
 	// What node-prepare adds on the machine.
-	if _, err := parser.Parse([]string{"node", "--settings=" + file, "--peer-advertise=10.65.16.7:7400", "--gossip-advertise=10.65.16.7:7946"}); err != nil {
-		t.Fatalf("a node does not take its settings: %v\n%s", err, settings)
-	}
-	if err := app.Node.Validate(); err != nil {
+	if err := cluster.CheckNodeFlags("--settings="+file, "--peer-advertise=10.65.16.7:7400", "--gossip-advertise=10.65.16.7:7946"); err != nil {
 		t.Errorf("a node does not take its settings: %v\n%s", err, settings)
 	}
 }
