@@ -12,7 +12,7 @@ import (
 )
 
 // mustOldDeployment makes a database as a small company has it: PostgreSQL if this machine has it, with one region.
-func mustOldDeployment(t *testing.T) (s *store, home string) {
+func mustOldDeployment(t *testing.T) (s *testStore, home string) {
 	t.Helper()
 	longtest.SkipUnlessKept(t)
 	server := servers[cluster.Postgres]
@@ -31,7 +31,7 @@ func mustOldDeployment(t *testing.T) (s *store, home string) {
 // TestACompanyPassesToAnotherDeployment takes a company over while a device punches. The new deployment must know every
 // acknowledged punch, with its receipt, and take the refused ones under the same ids.
 func TestACompanyPassesToAnotherDeployment(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		old, home := mustOldDeployment(t)
 		company := old.company(home)
 		old.fillAttendance(company, home)

@@ -22,7 +22,7 @@ const attendanceRows = 7
 
 // fillAttendance gives a company rows in every table of the list. It asks the catalogue for the columns, so a new table or
 // column needs no change here. Each column of a row has a value of its own, so a column that a move forgets is found.
-func (s *store) fillAttendance(company, home string) {
+func (s *testStore) fillAttendance(company, home string) {
 	s.t.Helper()
 	s.exec(`DELETE FROM audit WHERE company_id = $1`, company) // its creation
 	for _, table := range crdb.CompanyTables() {
@@ -39,7 +39,7 @@ func (s *store) fillAttendance(company, home string) {
 	}
 }
 
-func (s *store) columnsOf(table string) (names, values []string) {
+func (s *testStore) columnsOf(table string) (names, values []string) {
 	s.t.Helper()
 	rows, err := s.admin.Query(s.ctx, `SELECT column_name::text, data_type::text FROM information_schema.columns
 		WHERE table_schema = 'public' AND table_name = $1 ORDER BY ordinal_position`, table)
@@ -85,7 +85,7 @@ func (s *store) columnsOf(table string) (names, values []string) {
 
 // contents returns all rows of the company in the tables of attendance, without their region, as text. It leaves out the
 // entries that moves add to the audit log.
-func (s *store) contents(company string) (all map[string]string) {
+func (s *testStore) contents(company string) (all map[string]string) {
 	s.t.Helper()
 	all = make(map[string]string)
 	for _, table := range crdb.CompanyTables() {
@@ -107,7 +107,7 @@ func (s *store) contents(company string) (all map[string]string) {
 }
 
 // wantAttendance checks that all tables have the same rows as before, and all of them in one region.
-func (s *store) wantAttendance(company, in string, before map[string]string) {
+func (s *testStore) wantAttendance(company, in string, before map[string]string) {
 	s.t.Helper()
 	now := s.contents(company)
 	for table, want := range before {
@@ -122,7 +122,7 @@ func (s *store) wantAttendance(company, in string, before map[string]string) {
 
 // TestAMoveCarriesEveryTable moves a company there and back. The way back reverses a move that is half done.
 func TestAMoveCarriesEveryTable(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company, other := s.company("us-east"), s.company("us-east")
 		s.fillAttendance(company, "us-east")
 		s.fillAttendance(other, "us-east")
@@ -160,7 +160,7 @@ func TestAMoveCarriesEveryTable(t *testing.T) {
 
 // TestAMoveOfAttendanceGoesOn kills a mover before and after each of its steps, and lets another finish the move.
 func TestAMoveOfAttendanceGoesOn(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.fillAttendance(company, "us-east")
 		before := s.contents(company)
@@ -200,7 +200,7 @@ func TestAMoveOfAttendanceGoesOn(t *testing.T) {
 // TestAKeyAtBothHomesStopsAMove gives the new home a row with the key of a row that must be carried. Nothing is lost: both
 // rows stay, and the company goes on moving.
 func TestAKeyAtBothHomesStopsAMove(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.fillAttendance(company, "us-east")
 		before := s.count(`SELECT count(*) FROM days WHERE company_id = $1`, company)
@@ -222,7 +222,7 @@ func TestAKeyAtBothHomesStopsAMove(t *testing.T) {
 
 // TestTwoMoversShareTheTables lets two movers carry the same company at the same time.
 func TestTwoMoversShareTheTables(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		s.fillAttendance(company, "us-east")
 		before := s.contents(company)

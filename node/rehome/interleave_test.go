@@ -34,7 +34,7 @@ func staysOpen[T any](c <-chan T) bool {
 func TestRetryMeetsACarry(t *testing.T) {
 	for name, end := range map[string]func(pgx.Tx, context.Context) error{"committed": pgx.Tx.Commit, "rolled back": pgx.Tx.Rollback} {
 		t.Run(name, func(t *testing.T) {
-			onEveryEngine(t, func(t *testing.T, s *store) {
+			onEveryEngine(t, func(t *testing.T, s *testStore) {
 				company := s.company("us-east")
 				items, receipts := s.fill(company, 20)
 				now, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")
@@ -90,7 +90,7 @@ func TestRetryMeetsACarry(t *testing.T) {
 // TestWriterStallsPastTheFence stops a punch after it has passed the fence of the old home. Then the company moves, and
 // the same punch is sent to the new home.
 func TestWriterStallsPastTheFence(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, _ := s.fill(company, 1)
 		old := s.where(company)
@@ -188,7 +188,7 @@ func (m *killableStore) Finish(ctx context.Context, which region.Move) (bool, er
 // TestAnotherMoverContinues kills a mover before and after each of its steps. Punches and retries are right at each of
 // these moments, and the next mover finishes or reverses the move.
 func TestAnotherMoverContinues(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 15)
 		homes := []region.Name{"us-east", "eu-west"}
@@ -253,7 +253,7 @@ func (h finishedTwice) Finish(ctx context.Context, m region.Move) (bool, error) 
 
 // TestFinishedByAnother checks that a move which another mover finished is no failure.
 func TestFinishedByAnother(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, _ := s.fill(company, 5)
 		m, err := rehome.New(rehome.DefaultConfig(), rehome.Deps{Store: finishedTwice{s.DB}, Log: discard, Meter: metricnoop.NewMeterProvider()})
@@ -270,7 +270,7 @@ func TestFinishedByAnother(t *testing.T) {
 // TestAMoverOfThePast lets a mover continue after the company has moved away and is on its way back to the same home
 // from another region. The mover must not finish that move.
 func TestAMoverOfThePast(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 10)
 		past, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west")

@@ -15,12 +15,12 @@ import (
 
 // heldLock is a transaction on PostgreSQL that keeps a lock.
 type heldLock struct {
-	*store
+	*testStore
 	pid     uint32
 	release func()
 }
 
-func (s *store) holdLock(sql string) heldLock {
+func (s *testStore) holdLock(sql string) heldLock {
 	s.t.Helper()
 	conn := s.connect()
 	if _, err := conn.Exec(s.ctx, `BEGIN; `+sql); err != nil {
@@ -42,7 +42,7 @@ func (l heldLock) start(waiters int, do func() error) <-chan error {
 }
 
 func TestGivingUpLeavesOneWritableHome(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		if s.server.Engine != cluster.Postgres {
 			t.Skip("the test reads PostgreSQL's lock queues")
 		}
@@ -81,7 +81,7 @@ func TestGivingUpLeavesOneWritableHome(t *testing.T) {
 
 // TestAWaitingFenceHoldsUpNoOtherHome uses generic plans, which lock the partitions of all regions.
 func TestAWaitingFenceHoldsUpNoOtherHome(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		if s.Engine != crdb.PostgreSQL {
 			t.Skip("the test reads PostgreSQL's lock queues")
 		}

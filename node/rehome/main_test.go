@@ -75,7 +75,7 @@ func testMain(m *testing.M) int {
 var discard = slog.New(slog.DiscardHandler)
 
 // onEveryEngine runs a test on each engine in parallel.
-func onEveryEngine(t *testing.T, test func(t *testing.T, s *store)) {
+func onEveryEngine(t *testing.T, test func(t *testing.T, s *testStore)) {
 	longtest.SkipUnlessKept(t)
 	t.Parallel()
 	for _, db := range databases {
@@ -86,8 +86,8 @@ func onEveryEngine(t *testing.T, test func(t *testing.T, s *store)) {
 	}
 }
 
-// store is a database with tools for the tests.
-type store struct {
+// testStore is a database with tools for the tests.
+type testStore struct {
 	*crdb.DB
 	t      *testing.T
 	ctx    context.Context
@@ -96,17 +96,17 @@ type store struct {
 	admin  *pgx.Conn
 }
 
-func mustOpen(t *testing.T, server *cluster.Database, url string) *store {
+func mustOpen(t *testing.T, server *cluster.Database, url string) *testStore {
 	t.Helper()
 	longtest.SkipUnlessKept(t)
-	s := &store{t: t, ctx: longtest.Context(t), server: server, url: url}
+	s := &testStore{t: t, ctx: longtest.Context(t), server: server, url: url}
 	s.DB = s.open()
 	s.admin = s.connect()
 	return s
 }
 
 // open opens the database for a node and a mover together.
-func (s *store) open() *crdb.DB {
+func (s *testStore) open() *crdb.DB {
 	s.t.Helper()
 	db, err := crdb.Open(s.ctx, crdb.Config{
 		URL: s.url, ConnectionsPerHome: 4, ReadConnections: 4, MoveConnections: 4,
@@ -119,7 +119,7 @@ func (s *store) open() *crdb.DB {
 	return db
 }
 
-func (s *store) connect() *pgx.Conn {
+func (s *testStore) connect() *pgx.Conn {
 	s.t.Helper()
 	cfg, err := pgx.ParseConfig(s.url)
 	if err != nil {
@@ -133,14 +133,14 @@ func (s *store) connect() *pgx.Conn {
 	return conn
 }
 
-func (s *store) exec(sql string, args ...any) {
+func (s *testStore) exec(sql string, args ...any) {
 	s.t.Helper()
 	if _, err := s.admin.Exec(s.ctx, sql, args...); err != nil {
 		s.t.Fatalf("%s: %v", sql, err)
 	}
 }
 
-func (s *store) count(query string, args ...any) (n int) {
+func (s *testStore) count(query string, args ...any) (n int) {
 	s.t.Helper()
 	if err := s.admin.QueryRow(s.ctx, query, args...).Scan(&n); err != nil {
 		s.t.Fatalf("%s: %v", query, err)
@@ -149,7 +149,7 @@ func (s *store) count(query string, args ...any) (n int) {
 }
 
 // company creates a company for the test and returns its id.
-func (s *store) company(home string) string {
+func (s *testStore) company(home string) string {
 	s.t.Helper()
 	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: s.t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
 	outcomes, err := s.CreateCompanies(s.ctx, access.Operator("test"), []crdb.Company{c})
@@ -178,7 +178,7 @@ func again(i punch.Item, m region.Move) punch.Item {
 	return routed(i, m)
 }
 
-func (s *store) where(company string) region.Move {
+func (s *testStore) where(company string) region.Move {
 	s.t.Helper()
 	m, err := s.Where(s.ctx, company)
 	if err != nil {
@@ -188,7 +188,7 @@ func (s *store) where(company string) region.Move {
 }
 
 // write records one punch and returns its receipt.
-func (s *store) write(i punch.Item) punch.Receipt {
+func (s *testStore) write(i punch.Item) punch.Receipt {
 	s.t.Helper()
 	o := s.Writer(i.HomeRegion).Write(s.ctx, []punch.Item{i})[0]
 	if o.Err != nil {
@@ -198,7 +198,7 @@ func (s *store) write(i punch.Item) punch.Receipt {
 }
 
 // fill records n punches of the company, spread over a week. It returns the punches and their receipts.
-func (s *store) fill(company string, n int) (items []punch.Item, receipts []punch.Receipt) {
+func (s *testStore) fill(company string, n int) (items []punch.Item, receipts []punch.Receipt) {
 	s.t.Helper()
 	m := s.where(company)
 	for i := range n {
@@ -216,7 +216,7 @@ func (s *store) fill(company string, n int) (items []punch.Item, receipts []punc
 }
 
 // wantReceipts repeats all punches with the present route, and wants the first receipts.
-func (s *store) wantReceipts(items []punch.Item, receipts []punch.Receipt) {
+func (s *testStore) wantReceipts(items []punch.Item, receipts []punch.Receipt) {
 	s.t.Helper()
 	m := s.where(items[0].Company)
 	retries := make([]punch.Item, len(items))
@@ -233,7 +233,7 @@ func (s *store) wantReceipts(items []punch.Item, receipts []punch.Receipt) {
 }
 
 // wantRows checks that the company has n rows in the given region, none elsewhere, and one for each key.
-func (s *store) wantRows(company, in string, n int) {
+func (s *testStore) wantRows(company, in string, n int) {
 	s.t.Helper()
 	const total = `SELECT count(*) FROM punches WHERE company_id = $1`
 	all, there := s.count(total, company), s.count(total+` AND crdb_region = $2::text::crdb_internal_region`, company, in)
@@ -243,12 +243,12 @@ func (s *store) wantRows(company, in string, n int) {
 	}
 }
 
-func (s *store) mover(cfg rehome.Config) *rehome.Mover {
+func (s *testStore) mover(cfg rehome.Config) *rehome.Mover {
 	s.t.Helper()
 	return s.moverOn(s.DB, cfg)
 }
 
-func (s *store) moverOn(db *crdb.DB, cfg rehome.Config) *rehome.Mover {
+func (s *testStore) moverOn(db *crdb.DB, cfg rehome.Config) *rehome.Mover {
 	s.t.Helper()
 	m, err := rehome.New(cfg, rehome.Deps{Store: db, Log: discard, Meter: metricnoop.NewMeterProvider()})
 	if err != nil {

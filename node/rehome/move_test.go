@@ -24,7 +24,7 @@ import (
 )
 
 // dump returns all rows of the company as text, without their region.
-func (s *store) dump(company string) []string {
+func (s *testStore) dump(company string) []string {
 	s.t.Helper()
 	rows, err := s.admin.Query(s.ctx, `SELECT day, employee_id, punch_id, kind, device_at, punched_at,
 		received_at, recorded_at, zone, utc_offset,
@@ -48,7 +48,7 @@ func (s *store) dump(company string) []string {
 // of a row may change.
 func TestThereAndBack(t *testing.T) {
 	longtest.Keep(t, "it is the main path of a move")
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 1000)
 		before := s.dump(company)
@@ -77,7 +77,7 @@ func TestThereAndBack(t *testing.T) {
 // TestEveryColumnIsCarried fails when a new column is missing in carry.sql.
 func TestEveryColumnIsCarried(t *testing.T) {
 	longtest.Keep(t, "it tells the author of a migration what else to change")
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		rows, err := s.admin.Query(s.ctx, `SELECT column_name::text FROM information_schema.columns WHERE table_name = 'punches'
 			AND table_schema = 'public'`)
 		if err != nil {
@@ -110,7 +110,7 @@ func mustRead(t *testing.T, path string) string {
 
 // TestWhileRowsAreCarried checks punches and reads between the flip and the end of a move.
 func TestWhileRowsAreCarried(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 20)
 		old := s.where(company)
@@ -165,7 +165,7 @@ func TestWhileRowsAreCarried(t *testing.T) {
 }
 
 // wantReads finds each punch by its key, and in a listing with one punch per page.
-func (s *store) wantReads(m region.Move, items []punch.Item, receipts []punch.Receipt) {
+func (s *testStore) wantReads(m region.Move, items []punch.Item, receipts []punch.Receipt) {
 	s.t.Helper()
 	byEmployee := make(map[string]int)
 	for i := range items {
@@ -196,7 +196,7 @@ func (s *store) wantReads(m region.Move, items []punch.Item, receipts []punch.Re
 
 // TestTwoMoversAtOnce lets several movers carry the same company.
 func TestTwoMoversAtOnce(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 300)
 		results, errs := make([]rehome.Result, 3), make([]error, 3)
@@ -225,7 +225,7 @@ func TestTwoMoversAtOnce(t *testing.T) {
 
 // TestReversedUnderWay reverses a move while its mover works. The mover must notice and change nothing.
 func TestReversedUnderWay(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 60)
 		carried, turned := make(chan struct{}, 60), make(chan struct{})
@@ -259,7 +259,7 @@ func TestReversedUnderWay(t *testing.T) {
 
 // TestUnlikeRowsStopTheMove inserts a second row under a punch's key. Punchclock itself never does that.
 func TestUnlikeRowsStopTheMove(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		items, receipts := s.fill(company, 30)
 		if _, err := s.Flip(s.ctx, access.Operator("test"), company, "eu-west"); err != nil {
@@ -326,7 +326,7 @@ func differing(t *testing.T, reader *sdkmetric.ManualReader) (n int64) {
 }
 
 func TestRefusals(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		m := s.mover(rehome.DefaultConfig())
 		_, err := m.Company(s.ctx, "c-unknown", "eu-west")
 		wantCode(t, err, punch.UnknownCompany)

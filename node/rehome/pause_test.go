@@ -12,7 +12,7 @@ import (
 )
 
 // degrade sets the level of a region.
-func (s *store) degrade(name region.Name, level uint8) {
+func (s *testStore) degrade(name region.Name, level uint8) {
 	s.t.Helper()
 	if _, err := s.SetSwitches(s.ctx, region.Degradation, []region.Switch{{Kind: region.Degradation, Region: name, Level: level}}); err != nil {
 		s.t.Fatal(err)
@@ -21,7 +21,7 @@ func (s *store) degrade(name region.Name, level uint8) {
 
 // aMoveWaitsWhileARegionIsDegraded degrades the old home while its rows are carried, and then the new one before a
 // move. No row may move meanwhile, and a level without pause for background work changes nothing.
-func (s *store) aMoveWaitsWhileARegionIsDegraded() {
+func (s *testStore) aMoveWaitsWhileARegionIsDegraded() {
 	t := s.t
 	company := s.company("us-east")
 	items, receipts := s.fill(company, 60)

@@ -19,7 +19,7 @@ import (
 )
 
 // mustOwnDatabase opens a new database with three regions.
-func (s *store) mustOwnDatabase() *store {
+func (s *testStore) mustOwnDatabase() *testStore {
 	s.t.Helper()
 	name := "d" + strings.ReplaceAll(punch.NewID().String(), "-", "")
 	create := `CREATE DATABASE ` + name
@@ -37,7 +37,7 @@ func (s *store) mustOwnDatabase() *store {
 // TestRegions runs the tests of whole regions one after the other in one database, because a new database takes
 // CockroachDB many seconds.
 func TestRegions(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, shared *store) {
+	onEveryEngine(t, func(t *testing.T, shared *testStore) {
 		s := shared.mustOwnDatabase()
 		s.aFailureStopsNoOtherCompany()
 		s.aFourthRegionComesAndGoes()
@@ -47,7 +47,7 @@ func TestRegions(t *testing.T) {
 
 // aFourthRegionComesAndGoes adds a region to a running database, fills it, empties it and removes it. Meanwhile a
 // device punches for another home and reads its punches.
-func (s *store) aFourthRegionComesAndGoes() {
+func (s *testStore) aFourthRegionComesAndGoes() {
 	t := s.t
 	steady, stop := s.punchSteadily(s.company("us-east"))
 	defer stop()
@@ -101,7 +101,7 @@ func (s *store) aFourthRegionComesAndGoes() {
 }
 
 // startMoveToFourth leaves a company in the middle of a move to the fourth region.
-func (s *store) startMoveToFourth(company string) {
+func (s *testStore) startMoveToFourth(company string) {
 	s.t.Helper()
 	if _, err := s.mover(rehome.DefaultConfig()).Company(s.ctx, company, "us-east"); err != nil {
 		s.t.Fatal(err)
@@ -113,7 +113,7 @@ func (s *store) startMoveToFourth(company string) {
 }
 
 // emptyInTwoRuns moves all homes out of the fourth region. The first run is interrupted.
-func (s *store) emptyInTwoRuns() {
+func (s *testStore) emptyInTwoRuns() {
 	s.t.Helper()
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
@@ -140,7 +140,7 @@ func (s *store) emptyInTwoRuns() {
 	}
 }
 
-func (s *store) wantObstacles(words ...string) {
+func (s *testStore) wantObstacles(words ...string) {
 	s.t.Helper()
 	list, existed, err := s.RegionObstacles(s.ctx, fourth, true)
 	ok := err == nil && existed && len(list) == len(words)
@@ -153,7 +153,7 @@ func (s *store) wantObstacles(words ...string) {
 }
 
 // punchSteadily punches for a company and reads each punch until stop is called. No call may fail.
-func (s *store) punchSteadily(company string) (count *atomic.Int64, stop func()) {
+func (s *testStore) punchSteadily(company string) (count *atomic.Int64, stop func()) {
 	s.t.Helper()
 	ctx, cancel := context.WithCancel(s.ctx)
 	punches := new(atomic.Int64)
@@ -191,7 +191,7 @@ func (s *store) punchSteadily(company string) (count *atomic.Int64, stop func())
 }
 
 // aFailureStopsNoOtherCompany checks that a run over a region names the failed company and moves the others.
-func (s *store) aFailureStopsNoOtherCompany() {
+func (s *testStore) aFailureStopsNoOtherCompany() {
 	s.t.Helper()
 	bad, good := s.company("ap-south"), s.company("ap-south")
 	items, _ := s.fill(good, 5)
@@ -205,7 +205,7 @@ func (s *store) aFailureStopsNoOtherCompany() {
 
 // neverFinal writes with a stale route while a region is added or removed. CockroachDB answers SQLSTATE 22023 while the
 // region's label is not public. A final refusal would make a device give up a good punch.
-func (s *store) neverFinal(stale region.Move, change func()) {
+func (s *testStore) neverFinal(stale region.Move, change func()) {
 	s.t.Helper()
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()

@@ -46,14 +46,14 @@ func after(ctx context.Context, step string, do func()) context.Context {
 
 // passage is a company on its way between two deployments, with all punches that were acknowledged.
 type passage struct {
-	old, next *store
+	old, next *testStore
 	company   string
 	items     []punch.Item
 	receipts  []punch.Receipt
 }
 
 // mustPassages returns a function that makes companies in one old deployment.
-func mustPassages(t *testing.T, s *store) func(*testing.T) *passage {
+func mustPassages(t *testing.T, s *testStore) func(*testing.T) *passage {
 	t.Helper()
 	old, home := mustOldDeployment(t)
 	return func(t *testing.T) *passage {
@@ -85,11 +85,11 @@ func (p *passage) kill(step string, command func(context.Context) error) {
 
 // check sends a new punch to both deployments, of which one at most may take it. That one must have one row and the first
 // receipt for every punch. check returns it, or nil.
-func (p *passage) check() (open *store) {
+func (p *passage) check() (open *testStore) {
 	t := p.old.t
 	t.Helper()
 	fresh := item(p.old.ctx, region.Move{Company: p.company}, "new", time.Now())
-	for _, s := range []*store{p.old, p.next} {
+	for _, s := range []*testStore{p.old, p.next} {
 		c, err := s.Company(s.ctx, p.company) // Where would wait for a stalled run
 		if punch.CodeOf(err) == punch.UnknownCompany {
 			continue
@@ -110,7 +110,7 @@ func (p *passage) check() (open *store) {
 	return open
 }
 
-func (p *passage) wantOpen(want *store) {
+func (p *passage) wantOpen(want *testStore) {
 	p.old.t.Helper()
 	if open := p.check(); open != want {
 		p.old.t.Fatalf("open in the old deployment: %t, in the new one: %t; want %t and %t",
@@ -120,7 +120,7 @@ func (p *passage) wantOpen(want *store) {
 
 // TestAStalledCopyAddsNothing lets a run continue after another has opened the company, and a punch was deleted there.
 func TestAStalledCopyAddsNothing(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		newPassage := mustPassages(t, s)
 		for _, home := range []region.Name{"us-east", "eu-west"} {
 			t.Run("to "+string(home), func(t *testing.T) {
@@ -141,7 +141,7 @@ func TestAStalledCopyAddsNothing(t *testing.T) {
 
 // TestACopyIsNoSource exchanges the two databases after an interruption, when the copy has no punch yet.
 func TestACopyIsNoSource(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		newPassage := mustPassages(t, s)
 		for _, command := range []string{"migrate-from", "give-up"} {
 			t.Run(command, func(t *testing.T) {
@@ -168,7 +168,7 @@ func TestACopyIsNoSource(t *testing.T) {
 
 // TestADatabaseIsNotCopiedOntoItself repeats an interrupted run with the old database as both source and target.
 func TestADatabaseIsNotCopiedOntoItself(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		p := mustPassages(t, s)(t)
 		home := p.old.where(p.company).Home
 		p.kill("leave", func(ctx context.Context) error { return p.adopt(ctx, "eu-west") })
@@ -182,7 +182,7 @@ func TestADatabaseIsNotCopiedOntoItself(t *testing.T) {
 
 // TestASuspensionIsNoEarlierRun gives the reason by which migrate-from knows that it has taken the fence away.
 func TestASuspensionIsNoEarlierRun(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		p := mustPassages(t, s)(t)
 		_, err := p.old.Suspend(s.ctx, access.Operator("test"), p.company, crdb.Suspension{Reason: "moves to another deployment"})
 		wantCode(t, err, "")
@@ -193,7 +193,7 @@ func TestASuspensionIsNoEarlierRun(t *testing.T) {
 
 // TestALargeTableIsCopiedInParts uses values with quotes and line breaks, at which no part may end.
 func TestALargeTableIsCopiedInParts(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		p := mustPassages(t, s)(t)
 		p.old.fill(p.company, 4997)
 		note := strings.Repeat(`"""`+"\n", 125)
@@ -224,7 +224,7 @@ func modelSteps(t *testing.T, command string) []string {
 // runs either command, and a stalled run continues.
 func TestEveryStepOfMigrateFrom(t *testing.T) {
 	longtest.Skip(t, "it copies some fifty companies")
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		if s.server.Engine != cluster.Postgres {
 			t.Skip("the test reads PostgreSQL's lock queues")
 		}
@@ -286,7 +286,7 @@ func (p *passage) interrupt(first func(context.Context) error, step string, kill
 		err := first(after(ctx, step, func() {
 			p.check()
 			holder := p.next.count(`SELECT a.pid FROM pg_stat_activity AS a, companies AS c WHERE c.company_id = $1 AND a.backend_xid = c.xmax`, p.company)
-			if ended = (heldLock{store: p.next, pid: uint32(holder)}).start(1, second); len(ended) > 0 {
+			if ended = (heldLock{testStore: p.next, pid: uint32(holder)}).start(1, second); len(ended) > 0 {
 				t.Error("the second command did not wait for the part that was being written")
 			}
 			p.check()

@@ -94,7 +94,7 @@ func (h *history) acknowledgedOf(employee string) (list []*sent) {
 // device punches, repeats punches of all devices, and reads. Like a node it remembers the company's home until it is
 // told NotHome.
 type device struct {
-	s       *store
+	s       *testStore
 	h       *history
 	name    string
 	known   region.Move
@@ -212,7 +212,7 @@ type moves struct{ done, cut, refused atomic.Int64 }
 
 // moveRepeatedly moves the company until ctx ends, each time with another mover. Half of the movers are killed at a
 // random moment.
-func (s *store) moveRepeatedly(ctx context.Context, db *crdb.DB, company string, m *moves) error {
+func (s *testStore) moveRepeatedly(ctx context.Context, db *crdb.DB, company string, m *moves) error {
 	for ctx.Err() == nil {
 		mover := s.moverOn(db, rehome.Config{Batch: 1 + rand.IntN(40), Parallel: 1})
 		life, cancel := context.WithTimeout(ctx, 10*time.Second)
@@ -240,7 +240,7 @@ func (s *store) moveRepeatedly(ctx context.Context, db *crdb.DB, company string,
 // receipts of a punch must be equal. No read may miss a punch that was acknowledged before. At the end each punch has
 // one row at the home, as it was sent.
 func TestPunchesWhileCompaniesMove(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *store) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
 		h, m := new(history), new(moves)
 		ctx, cancel := context.WithTimeout(s.ctx, stressAtMost)
@@ -292,7 +292,7 @@ func TestPunchesWhileCompaniesMove(t *testing.T) {
 }
 
 // audit compares every row of the company with the punches and receipts.
-func (s *store) audit(h *history, company, home string) {
+func (s *testStore) audit(h *history, company, home string) {
 	s.t.Helper()
 	type stored struct {
 		Region, Employee string

@@ -102,7 +102,7 @@ func mustFreePorts(t *testing.T, n int) (ports []int) {
 }
 
 // mustForeignStore creates and migrates a database on the server.
-func mustForeignStore(t *testing.T, server testserver.TestServer) *store {
+func mustForeignStore(t *testing.T, server testserver.TestServer) *testStore {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
@@ -132,7 +132,7 @@ func mustForeignStore(t *testing.T, server testserver.TestServer) *store {
 
 // upgradeUnderPunches restarts each node with the other binary while devices punch. A punch may have to be sent again
 // with its id. No punch may be refused for good, and every receipt must have its row.
-func upgradeUnderPunches(t *testing.T, server testserver.TestServer, s *store, company string) {
+func upgradeUnderPunches(t *testing.T, server testserver.TestServer, s *testStore, company string) {
 	log.SetOutput(io.Discard)
 	defer log.SetOutput(os.Stderr)
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
@@ -189,7 +189,7 @@ func upgradeUnderPunches(t *testing.T, server testserver.TestServer, s *store, c
 }
 
 // sendUntilStored sends a punch until it has a receipt, and returns how often it was sent again.
-func sendUntilStored(ctx context.Context, s *store, i punch.Item) (repeats int, err error) {
+func sendUntilStored(ctx context.Context, s *testStore, i punch.Item) (repeats int, err error) {
 	for ; ; repeats++ {
 		attempt, cancel := context.WithTimeout(ctx, 15*time.Second)
 		err := s.Writer(i.HomeRegion).Write(attempt, []punch.Item{i})[0].Err
