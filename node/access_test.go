@@ -138,7 +138,8 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 			body{"employee": name, "name": name, "active_to": now.AddDate(0, 0, days).Format(time.DateOnly)})
 	}
 	eventually(t, "a follower has both last days", func() bool {
-		ends, err := f.w.store.Leavers(longtest.Context(t), "us-east", f.id)
+		limits, err := f.w.store.AccessLimits(longtest.Context(t), "us-east", f.id)
+		ends := limits.Ends
 		return err == nil && len(ends) == 2
 	})
 	phone, desk := f.link(auth.Employee, "lea"), f.enrol(f.link(auth.Operator, "root"), "manager", "lea")
@@ -156,7 +157,8 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 	f.awaitSignedOut(phone, desk)
 	// The tombstone also keeps out new tokens, and people whom an earlier release erased.
 	eventually(t, "the ends of employments are anna's, and 1970 for lea", func() bool {
-		ends, err := f.w.store.Leavers(longtest.Context(t), "us-east", f.id)
+		limits, err := f.w.store.AccessLimits(longtest.Context(t), "us-east", f.id)
+		ends := limits.Ends
 		return err == nil && len(ends) == 2 && ends["lea"].Unix() == 0
 	})
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
-	"github.com/punchclock/punchclock/tracing/monitoring"
+	"github.com/punchclock/punchclock/tracing/monitoring/monitoringtest"
 )
 
 // seldom are label values that a quiet cluster does not show.
@@ -52,12 +52,12 @@ func TestRulesAndPanelsNameExistingMetrics(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	queries := monitoring.Queries("RUNBOOK.md", string(runbook))
-	named, err := monitoring.Metrics(queries...)
+	queries := monitoringtest.Queries("RUNBOOK.md", string(runbook))
+	named, err := monitoringtest.Metrics(queries...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	values, err := monitoring.Values(queries...)
+	values, err := monitoringtest.Values(queries...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -196,7 +196,7 @@ func (m metrics) add(name string, labels []*dto.LabelPair) {
 	}
 }
 
-func (m metrics) has(v monitoring.Value) bool {
+func (m metrics) has(v monitoringtest.Value) bool {
 	for value := range m[v.Metric][v.Label] {
 		if v.Is(value) {
 			return true

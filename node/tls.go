@@ -8,7 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/config"
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 )
@@ -59,7 +59,7 @@ func loadDatabaseCertificates(set *certs.Set, cfg *config.Node) error {
 	if err != nil {
 		return err
 	}
-	certificate, key, ca := crdb.CertificateFiles(dsn)
+	certificate, key, ca := dbconn.CertificateFiles(dsn)
 	if certificate == "" && ca == "" {
 		return nil
 	}

@@ -27,6 +27,7 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
@@ -116,7 +117,7 @@ func (n *Node) startOps(ctx context.Context) error {
 func (n *Node) startDatabase(ctx context.Context) error {
 	url, err := n.cfg.DB.DatabaseURL()
 	if err == nil {
-		err = crdb.CheckTransport(url, n.cfg.Insecure)
+		err = dbconn.CheckTransport(url, n.cfg.Insecure)
 	}
 	if err != nil {
 		return err

@@ -5,40 +5,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 )
 
-// Action is something that a caller may want to do. Each route of the public API needs one.
+// Action is something that a caller may want to do. Each route of the public API needs one. Package rights
+// lists them.
 type Action string
-
-// The actions.
-const (
-	RecordPunches     Action = rights.RecordPunches
-	ReportContact     Action = rights.ReportContact
-	ReadPunches       Action = rights.ReadPunches
-	ReadRegions       Action = rights.ReadRegions
-	KnowPeople        Action = rights.KnowPeople
-	ReadMe            Action = rights.ReadMe
-	ReadDays          Action = rights.ReadDays
-	ReadBoard         Action = rights.ReadBoard
-	ReadTotals        Action = rights.ReadTotals
-	ReadCompleteness  Action = rights.ReadCompleteness
-	RequestCorrection Action = rights.RequestCorrection
-	MakeCorrection    Action = rights.MakeCorrection
-	ShiftSource       Action = rights.ShiftSource
-	RetireSource      Action = rights.RetireSource
-	DecideRequest     Action = rights.DecideRequest
-	ReadPeriods       Action = rights.ReadPeriods
-	ClosePeriods      Action = rights.ClosePeriods
-	ReadRoster        Action = rights.ReadRoster
-	WriteRoster       Action = rights.WriteRoster
-	MakeCode          Action = rights.MakeCode
-	MakePayrollCode   Action = rights.MakePayrollCode
-	AssignRoles       Action = rights.AssignRoles
-	InviteInspector   Action = rights.InviteInspector
-	ReadSession       Action = rights.ReadSession
-	EndSession        Action = rights.EndSession
-	ReadChanges       Action = rights.ReadChanges
-	Export            Action = rights.Export
-	Administer        Action = rights.Administer
-)
 
 // Reach says for whom a caller may do something.
 type Reach int

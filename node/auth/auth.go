@@ -2,7 +2,11 @@
 // and links, knows no HTTP statuses and has no SQL. DESIGN.md gives the reasons.
 package auth
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/punchclock/punchclock/node/internal/access/rights"
+)
 
 // Role says what a token is for.
 type Role string
@@ -59,7 +63,7 @@ func (i Identity) Is(employee string) bool {
 }
 
 // MayPunch reports whether the caller may record punches of the employee.
-func (i Identity) MayPunch(employee string) bool { return i.May(RecordPunches, employee, "") }
+func (i Identity) MayPunch(employee string) bool { return i.May(rights.RecordPunches, employee, "") }
 
 // MayOperate reports whether the caller may administer.
-func (i Identity) MayOperate() bool { return i.Reach(Administer) == Company }
+func (i Identity) MayOperate() bool { return i.Reach(rights.Administer) == Company }

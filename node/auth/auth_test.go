@@ -10,37 +10,37 @@ import (
 // c company. The columns are employee, kiosk, manager of a team, manager, payroll and operator.
 func TestWhatRolesMayDo(t *testing.T) {
 	want := map[Action]string{
-		RecordPunches:        "occc-c",
-		ReportContact:        "-ccc-c",
-		ReadPunches:          "o-tccc",
-		ReadRegions:          "cccccc",
-		KnowPeople:           "-c---c",
-		ReadMe:               "o-----",
-		ReadDays:             "o-tccc",
-		ReadBoard:            "--tccc",
-		ReadTotals:           "o-tccc",
-		ReadCompleteness:     "--cccc",
-		RequestCorrection:    "o-tc-c",
-		MakeCorrection:       "--tc-c",
-		ShiftSource:          "---c-c",
-		RetireSource:         "-----c",
-		DecideRequest:        "--tc-c",
-		ReadPeriods:          "--cccc",
-		ClosePeriods:         "---ccc",
-		ReadRoster:           "--tccc",
-		WriteRoster:          "---c-c",
-		MakeCode:             "---c-c",
-		rights.ReplacePhones: "--tc-c",
-		MakePayrollCode:      "-----c",
-		AssignRoles:          "-----c",
-		InviteInspector:      "-----c",
-		ReadSession:          "cccccc",
-		EndSession:           "cccccc",
-		ReadChanges:          "----cc",
-		Export:               "---ccc",
-		rights.ManageWages:   "----cc",
-		rights.ReadCosts:     "--tccc",
-		Administer:           "-----c",
+		rights.RecordPunches:     "occc-c",
+		rights.ReportContact:     "-ccc-c",
+		rights.ReadPunches:       "o-tccc",
+		rights.ReadRegions:       "cccccc",
+		rights.KnowPeople:        "-c---c",
+		rights.ReadMe:            "o-----",
+		rights.ReadDays:          "o-tccc",
+		rights.ReadBoard:         "--tccc",
+		rights.ReadTotals:        "o-tccc",
+		rights.ReadCompleteness:  "--cccc",
+		rights.RequestCorrection: "o-tc-c",
+		rights.MakeCorrection:    "--tc-c",
+		rights.ShiftSource:       "---c-c",
+		rights.RetireSource:      "-----c",
+		rights.DecideRequest:     "--tc-c",
+		rights.ReadPeriods:       "--cccc",
+		rights.ClosePeriods:      "---ccc",
+		rights.ReadRoster:        "--tccc",
+		rights.WriteRoster:       "---c-c",
+		rights.MakeCode:          "---c-c",
+		rights.ReplacePhones:     "--tc-c",
+		rights.MakePayrollCode:   "-----c",
+		rights.AssignRoles:       "-----c",
+		rights.InviteInspector:   "-----c",
+		rights.ReadSession:       "cccccc",
+		rights.EndSession:        "cccccc",
+		rights.ReadChanges:       "----cc",
+		rights.Export:            "---ccc",
+		rights.ManageWages:       "----cc",
+		rights.ReadCosts:         "--tccc",
+		rights.Administer:        "-----c",
 	}
 	roles := []Identity{
 		{Role: Employee, Employee: "e-1"}, {Role: Kiosk}, {Role: Manager, Team: "paint"}, {Role: Manager}, {Role: Payroll}, {Role: Operator},
@@ -72,7 +72,7 @@ func TestWhatRolesMayDo(t *testing.T) {
 	if (Identity{Role: Operator}).Reach("fly") != None {
 		t.Error("an operator may do an action without a row in the table of rights")
 	}
-	if (Identity{Role: Employee}).May(ReadDays, "", "") || (Identity{Role: Manager, Team: "paint"}).May(ReadDays, "e-1", "") {
+	if (Identity{Role: Employee}).May(rights.ReadDays, "", "") || (Identity{Role: Manager, Team: "paint"}).May(rights.ReadDays, "e-1", "") {
 		t.Error("an empty employee or team is the caller's own")
 	}
 }

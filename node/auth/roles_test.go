@@ -5,19 +5,20 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 )
 
 func TestRolesAddUp(t *testing.T) {
 	lead := Identity{Employee: "ana", Team: "bar"}.WithRoles(Employee, Payroll, Manager, "root")
-	for action, want := range map[Action]Reach{ReadMe: Own, MakeCorrection: Team, Export: Company, WriteRoster: None, AssignRoles: None} {
+	for action, want := range map[Action]Reach{rights.ReadMe: Own, rights.MakeCorrection: Team, rights.Export: Company, rights.WriteRoster: None, rights.AssignRoles: None} {
 		if got := lead.Reach(action); got != want {
 			t.Errorf("a team manager with payroll may %s for %s, want %s", action, got, want)
 		}
 	}
-	if !lead.May(RequestCorrection, "ana", "kitchen") || lead.May(MakeCorrection, "ana", "kitchen") {
+	if !lead.May(rights.RequestCorrection, "ana", "kitchen") || lead.May(rights.MakeCorrection, "ana", "kitchen") {
 		t.Error("outside the team that she manages, she must have exactly an employee's rights")
 	}
-	if owner := lead.WithRoles(Owner); owner.Role != Manager || owner.Team != "" || owner.Reach(AssignRoles) != Company || owner.MayOperate() {
+	if owner := lead.WithRoles(Owner); owner.Role != Manager || owner.Team != "" || owner.Reach(rights.AssignRoles) != Company || owner.MayOperate() {
 		t.Errorf("%+v must manage the whole company and no nodes", owner)
 	}
 	if got := (Identity{}).WithRoles(Payroll); got != (Identity{Role: Payroll}) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-jose/go-jose/v4"
 
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -90,7 +91,7 @@ func TestSubjectsAreOpaque(t *testing.T) {
 			b.mustRefuse(t, token, noEmployee)
 			continue
 		}
-		if got := b.mustAccept(t, token); got.Employee != subject || !got.MayPunch(subject) || !got.May(ReadPunches, subject, "") || got.MayPunch("other") {
+		if got := b.mustAccept(t, token); got.Employee != subject || !got.MayPunch(subject) || !got.May(rights.ReadPunches, subject, "") || got.MayPunch("other") {
 			t.Errorf("the token of employee %s is %+v", subject, got)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/spreadsheet"
 )
 
 // memory is a Store in memory. Company "taken" exists with other values than any file has.
@@ -182,10 +182,10 @@ func TestUnreadableLinesAreRefused(t *testing.T) {
 	file := "company,name,home_region,time_zone\r\nacme,Acme,us-east,UTC\r\n" +
 		"\uFEFFb,B,us-east,UTC\r\n" + // only the start of the file may have a mark
 		"c,C\xff,us-east,UTC\r\n" + "d,D\x00,us-east,UTC\r\n" + "e,\uFFFD,us-east,UTC\r\n" +
-		"f," + strings.Repeat("x", 2*spreadsheet.MaxLine) + ",us-east,UTC\r\n" + "g,G,us-east,UTC"
+		"f," + strings.Repeat("x", 2*table.MaxRowBytes) + ",us-east,UTC\r\n" + "g,G,us-east,UTC"
 	m := &memory{}
 	result := mustImport(t, m, file)
-	if fmt.Sprint(m.ids()) != "[acme g]" || fmt.Sprint(refusedLines(result)) != "[3 4 5 6 7]" || !errors.Is(result.Refused[4], spreadsheet.ErrLongLine) {
+	if fmt.Sprint(m.ids()) != "[acme g]" || fmt.Sprint(refusedLines(result)) != "[3 4 5 6 7]" || !errors.Is(result.Refused[4], table.ErrLongLine) {
 		t.Errorf("kept %v, refused %.300s", m.ids(), fmt.Sprint(result.Refused))
 	}
 }

@@ -52,7 +52,7 @@ func TestDemotionLeavesPlainEmployees(t *testing.T) {
 			}
 		}
 		check(s.SetRoles(s.ctx, company, "max", access.Parse("manager", "red"), ""))
-		_, err := s.Invite(s.ctx, access.Invite{Company: company, Employees: []string{"max"}, CodeEnds: ends, Ends: ends})
+		_, err := s.Invite(s.ctx, anOperator, access.Invite{Company: company, Employees: []string{"max"}, CodeEnds: ends, Ends: ends})
 		check(err)
 		for _, made := range []enrol.Session{
 			{Role: "manager", Subject: "max"}, {Role: "payroll", Subject: "pia"}, {Role: "manager", Subject: "mia"},
@@ -60,7 +60,7 @@ func TestDemotionLeavesPlainEmployees(t *testing.T) {
 		} {
 			made.Company, made.CodeEnds, made.Ends = company, ends, ends
 			check(s.AddCode(s.ctx, anOperator, company+made.Subject, made))
-			_, err = s.BeginSession(s.ctx, company+made.Subject, company+made.Subject)
+			_, err = s.BeginSession(s.ctx, company+made.Subject, company+made.Subject, "")
 			check(err)
 		}
 		check(s.withCompanyLock(s.ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {

@@ -22,8 +22,8 @@ const auditInvitationsSQL = `INSERT INTO audit (crdb_region, company_id, done_at
 		'{"role":"employee","roles":"' || u.roles || '"}', CASE WHEN u.subject = $8::text THEN '` + ownEntry + `' ELSE $8::text END
 	FROM unnest($6::text[], $7::text[]) AS u (subject, roles)`
 
-// InviteAs is Invite with the rights of an actor.
-func (db *DB) InviteAs(ctx context.Context, by access.Actor, in access.Invite) (list []access.Invitation, err error) {
+// Invite makes a sign-in code for each of the employees, with the rights of an actor.
+func (db *DB) Invite(ctx context.Context, by access.Actor, in access.Invite) (list []access.Invitation, err error) {
 	return db.invite(ctx, by, in, delivery{})
 }
 

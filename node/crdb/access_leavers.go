@@ -24,14 +24,6 @@ const leaversOfSQL = `SELECT e.company_id, e.employee_id, e.active_to, coalesce(
 	WHERE HERE(t) AND t.employee_id <> '' AND t.kept_from > '1970-01-01'::date AND t.until > t.since
 		AND NOT EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.company_id = t.company_id AND e.employee_id = t.employee_id)`
 
-// Leavers returns the time at which each person's employment ends, for those people of a company whose employment has an
-// end. For erased people that time is in 1970. Someone who returns is left out from a day before her return, because
-// callers cache the result.
-func (db *DB) Leavers(ctx context.Context, home, company string) (ends map[string]time.Time, err error) {
-	l, err := db.AccessLimits(ctx, home, company)
-	return l.Ends, err
-}
-
 // AccessLimits is like Leavers, but also returns the teams and sites to which managers are limited.
 func (db *DB) AccessLimits(ctx context.Context, home, company string) (l access.Limits, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{}, func(ctx context.Context, v *companyView) error {

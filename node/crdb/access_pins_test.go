@@ -42,7 +42,7 @@ func TestAccessIsCheckedDuringAMove(t *testing.T) {
 					t.Errorf("%s, %s the row is carried: got %s, want %s", what, stage, got, before[what])
 				}
 			}
-			if _, err := s.Revoke(s.ctx, company, "tina", personRoles); punch.CodeOf(err) != punch.Unavailable {
+			if _, err := s.Revoke(s.ctx, anOperator, company, access.SignOut{Subject: "tina", Roles: personRoles}); punch.CodeOf(err) != punch.Unavailable {
 				t.Errorf("a sign-out %s the row is carried: %v, want Unavailable", stage, err)
 			}
 			s.exec(`UPDATE employees SET crdb_region = 'eu-west' WHERE company_id = $1`, company)

@@ -18,8 +18,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// RevokeAs is Revoke with the rights of an actor.
-func (db *DB) RevokeAs(ctx context.Context, by access.Actor, company string, s access.SignOut) (ended int, err error) {
+// Revoke ends a subject's sessions and tokens in some roles, with the rights of an actor. It returns how many sessions ended.
+func (db *DB) Revoke(ctx context.Context, by access.Actor, company string, s access.SignOut) (ended int, err error) {
 	subject := s.Subject
 	roles := s.Roles
 	if subject == "" {

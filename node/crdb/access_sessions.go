@@ -106,14 +106,9 @@ func queueRoomForCodes(v *companyView, sponsor string, subjects ...string) (chec
 	}
 }
 
-// BeginSession redeems a code, and binds its session to a token. Repeating the call returns the same session. It returns
-// NotFound for a code that is unknown, that has expired, or that another token has used.
-func (db *DB) BeginSession(ctx context.Context, code, token string) (s enrol.Session, err error) {
-	return db.BeginSessionOn(ctx, code, token, "")
-}
-
-// BeginSessionOn is BeginSession that also records the kind of device.
-func (db *DB) BeginSessionOn(ctx context.Context, code, token, device string) (s enrol.Session, err error) {
+// BeginSession redeems a code, and binds its session to a token and a kind of device. Repeating the call returns the same
+// session. It returns NotFound for a code that is unknown, that has expired, or that another token has used.
+func (db *DB) BeginSession(ctx context.Context, code, token, device string) (s enrol.Session, err error) {
 	err = db.transaction(ctx, signInLane(redeemingCode), func(ctx context.Context, tx pgx.Tx) error {
 		s, err = db.beginSession(ctx, tx, code, signin.Arrival{Token: token, Platform: device})
 		return err
@@ -156,7 +151,7 @@ func (db *DB) EndSession(ctx context.Context, by access.Actor, token string) err
 	})
 }
 
-// EndSessions is like RevokeAs for one role, or for all roles if role is empty. If subject is empty, it ends everyone's
+// EndSessions is like Revoke for one role, or for all roles if role is empty. If subject is empty, it ends everyone's
 // sessions and codes, but links stay valid.
 func (db *DB) EndSessions(ctx context.Context, by access.Actor, company, role, subject string) (ended int, err error) {
 	roles := enrol.Roles
@@ -164,7 +159,7 @@ func (db *DB) EndSessions(ctx context.Context, by access.Actor, company, role, s
 		roles = []string{role}
 	}
 	if subject != "" {
-		return db.RevokeAs(ctx, by, company, access.SignOut{Subject: subject, Roles: roles})
+		return db.Revoke(ctx, by, company, access.SignOut{Subject: subject, Roles: roles})
 	}
 	const inRoles = `company_id = $1 AND (role = ANY ($2::text[]) OR string_to_array(roles, ' ') && $2::text[])`
 	return db.endSessions(ctx, by, inRoles, `('employee' = ANY ($2::text[]) OR subject IN (SELECT subject FROM sessions WHERE role <> 'kiosk' AND `+inRoles+`))`,

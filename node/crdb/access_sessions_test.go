@@ -40,18 +40,18 @@ func TestSessions(t *testing.T) {
 		s.DB = s.mustOpenWith(testConfig(s.server.URLAs(NodeRole, s.server.Name, "us-east")), testDeps())
 		code, token := s.mustAddCode(company, "employee", "anna", time.Hour), newToken()
 		for range 2 { // the answer to the first one was lost
-			got, err := s.BeginSession(s.ctx, code, token)
+			got, err := s.BeginSession(s.ctx, code, token, "")
 			if err != nil || got.Company != company || got.Role != "employee" || got.Subject != "anna" || got.Token != token {
 				t.Fatalf("the code gave %+v, %v", got, err)
 			}
 		}
 		old := s.mustAddCode(company, "kiosk", "gate-7", -time.Second)
 		for name, use := range map[string][2]string{"used": {code, newToken()}, "too old": {old, newToken()}, "wrong": {newToken(), newToken()}} {
-			if _, err := s.BeginSession(s.ctx, use[0], use[1]); punch.CodeOf(err) != punch.NotFound {
+			if _, err := s.BeginSession(s.ctx, use[0], use[1], ""); punch.CodeOf(err) != punch.NotFound {
 				t.Errorf("a code that is %s: %v, want not_found", name, err)
 			}
 		}
-		if _, err := s.BeginSession(s.ctx, s.mustAddCode(company, "kiosk", "gate-8", time.Hour), token); punch.CodeOf(err) != punch.Invalid {
+		if _, err := s.BeginSession(s.ctx, s.mustAddCode(company, "kiosk", "gate-8", time.Hour), token, ""); punch.CodeOf(err) != punch.Invalid {
 			t.Errorf("a token for two codes: %v, want invalid", err)
 		}
 

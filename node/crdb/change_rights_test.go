@@ -22,7 +22,7 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 		nobody, manager := access.Actor{}, access.Caller(auth.Identity{Subject: "mia", Role: auth.Manager})
 		failure := func(_ any, err error) error { return err }
 		signOut := func(by access.Actor, subject, role string) error {
-			return failure(db.RevokeAs(ctx, by, company, access.SignOut{Subject: subject, Roles: []string{role}}))
+			return failure(db.Revoke(ctx, by, company, access.SignOut{Subject: subject, Roles: []string{role}}))
 		}
 		ends := time.Now().Add(time.Hour) // a retry would prune a code that ended long ago, and make it again
 		invite := access.Invite{Company: company, Employees: []string{"pia"}, CodeEnds: ends, Ends: ends}
@@ -32,8 +32,8 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 		promote := change.Roles{Employee: "ana", Grant: access.Parse("owner", "")}
 		for what, err := range map[string]error{
 			"nobody promotes":                   apply(nobody, promote),
-			"nobody invites":                    failure(db.InviteAs(ctx, nobody, invite)),
-			"nobody mails":                      failure(db.InviteByMailAs(ctx, nobody, "us-east", invite, time.Now())),
+			"nobody invites":                    failure(db.Invite(ctx, nobody, invite)),
+			"nobody mails":                      failure(db.InviteByMail(ctx, nobody, "us-east", invite, time.Now())),
 			"nobody removes a layout":           apply(nobody, change.Layout{ID: "a"}),
 			"nobody signs out a kiosk":          signOut(nobody, "door", "kiosk"),
 			"a manager promotes":                apply(manager, promote),
@@ -44,7 +44,7 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 				t.Errorf("%s: got %v, want Forbidden", what, err)
 			}
 		}
-		if list, err := db.InviteAs(ctx, manager, invite); err != nil || len(list[0].Roles) != 1 {
+		if list, err := db.Invite(ctx, manager, invite); err != nil || len(list[0].Roles) != 1 {
 			t.Errorf("a manager's invitation: %v (%v), want an employee's only", list, err)
 		}
 		if n := s.count(`SELECT count(*) FROM audit WHERE company_id = $1 AND author = 'mia'`, company); n != 1 {

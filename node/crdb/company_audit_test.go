@@ -136,12 +136,9 @@ func TestChangesAreAudited(t *testing.T) {
 		if got := s.auditLog("eu-west", company); !slices.Equal(got, want) {
 			t.Errorf("the audit log is %q, want %q", got, want)
 		}
-		entry, err := s.Correction(s.ctx, "eu-west", company, c.ID)
-		if err != nil || entry.Employee != "anna" || entry.Decision != attendance.Accepted {
-			t.Errorf("the correction is %+v, %v", entry, err)
-		}
-		if _, err := s.Correction(s.ctx, "eu-west", company, attendance.ID(punch.NewID())); punch.CodeOf(err) != punch.NotFound {
-			t.Errorf("an unknown correction: %v", err)
+		list, err := s.Corrections(s.ctx, "eu-west", company, correction.Query{From: c.WorkDate, To: c.WorkDate, Limit: 10})
+		if err != nil || len(list) != 1 || list[0].ID != c.ID || list[0].Employee != "anna" || list[0].Decision != attendance.Accepted {
+			t.Errorf("the corrections are %+v, %v", list, err)
 		}
 	})
 }

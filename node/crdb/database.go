@@ -95,16 +95,6 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// CheckTransport returns an error unless TLS verifies the name of every host of a connection URL. A Unix socket is
-// accepted, too. With plaintext the connection may be unprotected, and every host must be on this machine.
-func CheckTransport(url string, plaintext bool) error { return dbconn.CheckTransport(url, plaintext) }
-
-// CertificateFiles returns the files that a connection URL or the environment names. It reads URLs only, and no other
-// form of connection string.
-func CertificateFiles(dsn string) (certificate, key, authority string) {
-	return dbconn.CertificateFiles(dsn)
-}
-
 // Deps are the sinks for logs, metrics and traces.
 type Deps struct {
 	Log    *slog.Logger

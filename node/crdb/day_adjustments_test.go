@@ -7,8 +7,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 func TestAnAdjustmentExistsOnlyWhereATotalDiffers(t *testing.T) {
@@ -45,7 +48,7 @@ func TestAnAdjustmentExistsOnlyWhereATotalDiffers(t *testing.T) {
 
 		r.imports("absences", fmt.Sprintf("employee,date,kind,id\nanna,%s,sick,1\nanna,%s,sick,2\nanna,%s,sick,3\n", date+1, date+2, date+3), 1, 2, 0, 0)
 		s.rebuild(company, date, date+3)
-		list, err := s.Adjustments(s.ctx, foldHome, company, "anna", date+4, date+4)
+		list, err := s.adjustments(foldHome, company, date+4, date+4)
 		var got []attendance.AbsenceTotal
 		for i := range list {
 			got = attendance.AddAbsences(got, list[i].AbsenceTotals)
@@ -73,4 +76,12 @@ func TestAnOldAbsenceOfANewEmployeeAdjustsAClosedPeriod(t *testing.T) {
 			t.Errorf("%d adjustments, want one for the sick day", n)
 		}
 	})
+}
+
+// adjustments returns those that are booked between two dates.
+func (s *testStore) adjustments(home region.Name, company string, from, to attendance.Date) ([]payroll.ExplainedAdjustment, error) {
+	span := board.Span{From: from, To: to}
+	span.Company = company
+	span.Limit = 100
+	return s.PayRunChanges(s.ctx, string(home), span, 0)
 }

@@ -65,21 +65,10 @@ func (c *changed) queue(tx *dbconn.Tx, home region.Name) {
 	tx.Queue(advanceSQL, string(home), companies, next, tallies)
 }
 
-// DayHistory returns what has happened to a day, the oldest first: its versions, corrections, decisions and adjustments.
-// NotHome means that the company has another home. The result has no bound; DayHistoryPage has one.
+// DayHistory returns what has happened to a day, the oldest first: its versions, corrections, decisions and adjustments. It
+// returns the page that follows the change with the number after, and whether more follow. NotHome means that the company has
+// another home.
 func (db *DB) DayHistory(
-	ctx context.Context, home region.Name, company, employee string, date attendance.Date,
-) (list []timesheet.Change, err error) {
-	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v.last(), scanChange, `SELECT c.seq, c.kind, c.employee_id, c.work_date, c.document, c.changed_at FROM changes AS c
-			WHERE HERE(c) AND c.employee_id = $4 AND c.work_date = $5 ORDER BY c.seq`, employee, date.Time())
-		return err
-	})
-	return list, err
-}
-
-// DayHistoryPage returns the page of DayHistory that follows the change with the number after, and whether more follow.
-func (db *DB) DayHistoryPage(
 	ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
 ) (list []timesheet.Change, more bool, err error) {
 	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 ORDER BY seq LIMIT $7`

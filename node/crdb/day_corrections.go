@@ -136,15 +136,6 @@ func scanCorrection(row pgx.CollectableRow) (correction.Entry, error) {
 	return s.entry(), err
 }
 
-// findCorrection returns pgx.ErrNoRows when the view has no such correction.
-func findCorrection(ctx context.Context, v *companyView, id attendance.ID) (correction.Entry, error) {
-	rows, err := v.query(ctx, correctionByIDSQL, [16]byte(id))
-	if err != nil {
-		return correction.Entry{}, err
-	}
-	return pgx.CollectOneRow(rows, scanCorrection)
-}
-
 // addPending queues dates of an employee to be folded again. An empty employee means everyone.
 func addPending(ctx context.Context, tx pgx.Tx, home region.Name, company, employee string, from, to attendance.Date) error {
 	return execLater(ctx, tx, `INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)

@@ -3,11 +3,13 @@ package crdb
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
@@ -16,14 +18,13 @@ import (
 // decisions is all that people have decided about a company, as the reads return it.
 type decisions struct {
 	corrections, waiting, ofTeam []correction.Entry
-	one                          correction.Entry
 	history                      []timesheet.Change
 	periods                      []payperiod.Period
-	adjustments                  []timesheet.Adjustment
+	adjustments                  []payroll.ExplainedAdjustment
 }
 
 // readDecisions returns the error of each read by its name.
-func (s *testStore) readDecisions(home region.Name, company string, one attendance.ID, date attendance.Date) (d decisions, errs map[string]error) {
+func (s *testStore) readDecisions(home region.Name, company string, date attendance.Date) (d decisions, errs map[string]error) {
 	errs = make(map[string]error)
 	q := correction.Query{From: date, To: date, Limit: 10}
 	d.corrections, errs["corrections"] = s.Corrections(s.ctx, home, company, q)
@@ -31,10 +32,9 @@ func (s *testStore) readDecisions(home region.Name, company string, one attendan
 	d.waiting, errs["waiting"] = s.Corrections(s.ctx, home, company, q)
 	q.Waiting, q.Among.Teams = false, []string{"paint"}
 	d.ofTeam, errs["of a team"] = s.Corrections(s.ctx, home, company, q)
-	d.one, errs["one"] = s.Correction(s.ctx, home, company, one)
-	d.history, errs["history"] = s.DayHistory(s.ctx, home, company, "anna", date)
+	d.history, _, errs["history"] = s.DayHistory(s.ctx, home, company, "anna", date, 0)
 	d.periods, errs["periods"] = s.Periods(s.ctx, home, company)
-	d.adjustments, errs["adjustments"] = s.Adjustments(s.ctx, home, company, "", date, date+10)
+	d.adjustments, errs["adjustments"] = s.adjustments(home, company, date, date+10)
 	return d, errs
 }
 
@@ -70,8 +70,9 @@ func TestDecisionsAreReadWhileTheCompanyMoves(t *testing.T) {
 		s.exec(`INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)
 			VALUES ($1::text::crdb_internal_region, $2, 'p1', 'anna', $3, 1, $4, now())`,
 			string(foldHome), company, (date - 1).Time(), fmt.Sprintf(`{"employee":"anna","work_date":"%s","booked_on":"%s"}`, date-1, date))
-		want, errs := s.readDecisions(foldHome, company, ids[1], date)
-		if len(want.corrections) != 3 || len(want.waiting) != 2 || len(want.ofTeam) != 2 || want.one.Decided == nil ||
+		want, errs := s.readDecisions(foldHome, company, date)
+		decided := func(e correction.Entry) bool { return e.ID == ids[1] && e.Decided != nil }
+		if len(want.corrections) != 3 || len(want.waiting) != 2 || len(want.ofTeam) != 2 || !slices.ContainsFunc(want.corrections, decided) ||
 			len(want.history) != 3 || len(want.periods) != 1 || len(want.adjustments) != 1 {
 			t.Fatalf("before the move: %+v, %v", want, errs)
 		}
@@ -86,7 +87,7 @@ func (s *testStore) moveReading(t *testing.T, company string, ids []attendance.I
 		t.Fatal(err)
 	}
 	for carried := 0; ; carried++ {
-		got, errs := s.readDecisions("eu-west", company, ids[1], date)
+		got, errs := s.readDecisions("eu-west", company, date)
 		for name, err := range errs {
 			if err != nil {
 				t.Errorf("%s after %d rows: %v", name, carried, err)
@@ -96,7 +97,7 @@ func (s *testStore) moveReading(t *testing.T, company string, ids []attendance.I
 			t.Fatalf("after %d rows were carried:\n%+v\nwant\n%+v", carried, got, want)
 		}
 		if carried == 0 {
-			_, errs := s.readDecisions(foldHome, company, ids[1], date)
+			_, errs := s.readDecisions(foldHome, company, date)
 			for name, err := range errs {
 				if punch.CodeOf(err) != punch.NotHome {
 					t.Errorf("%s at the old home: %v, want NotHome", name, err)
@@ -118,7 +119,7 @@ func (s *testStore) moveReading(t *testing.T, company string, ids []attendance.I
 	if done, err := s.Finish(s.ctx, m); !done || err != nil {
 		t.Fatalf("the move is finished: %t, %v", done, err)
 	}
-	if got, errs := s.readDecisions("eu-west", company, ids[1], date); !reflect.DeepEqual(got, want) {
+	if got, errs := s.readDecisions("eu-west", company, date); !reflect.DeepEqual(got, want) {
 		t.Errorf("after the move: %+v, %v", got, errs)
 	}
 }

@@ -121,7 +121,7 @@ func TestPunchesBecomeDays(t *testing.T) {
 		if n := s.checkChanges(company); n != 2 {
 			t.Errorf("%d changes, want 2", n)
 		}
-		history, err := s.DayHistory(s.ctx, foldHome, company, "anna", date)
+		history, _, err := s.DayHistory(s.ctx, foldHome, company, "anna", date, 0)
 		if err != nil || len(history) != 2 || history[0].Seq != 1 || history[1].Kind != timesheet.ChangeDay {
 			t.Errorf("history %+v, %v; want two versions of the day", history, err)
 		}
@@ -222,7 +222,7 @@ func TestALatePunchAfterTheClosingIsAnAdjustment(t *testing.T) {
 		if day, revision := s.storedDay(company, "anna", date); day.Totals.Worked != 8*3600 || revision != 1 {
 			t.Errorf("the closed day has %d s and revision %d, want it unchanged", day.Totals.Worked, revision)
 		}
-		list, err := s.Adjustments(s.ctx, foldHome, company, "", date+7, date+13)
+		list, err := s.adjustments(foldHome, company, date+7, date+13)
 		if err != nil || len(list) != 2 || list[0].Totals.Worked != 3600 || list[1].Totals.Worked != 1800 || list[0].Period != "w2" {
 			t.Fatalf("adjustments %+v, %v; want an hour and half an hour in w2", list, err)
 		}

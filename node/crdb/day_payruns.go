@@ -50,15 +50,6 @@ func hasMark(marks ...attendance.Mark) string {
 	return `d.document ~ '"marks":.[a-z_",]*"(` + strings.Join(names, "|") + `)"'`
 }
 
-// PayRunChecklist returns the days and requests of a run that need attention.
-func (db *DB) PayRunChecklist(ctx context.Context, home, company string, run payroll.Run) (list payroll.Checklist, err error) {
-	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		db.queueChecklist(v, run, &list)
-		return nil
-	})
-	return list, err
-}
-
 func (db *DB) queueChecklist(v *companyView, run payroll.Run, list *payroll.Checklist) {
 	*list = payroll.Checklist{}
 	for sql, items := range map[string]*payroll.Items{
@@ -148,15 +139,6 @@ func (db *DB) FirstWorkDate(ctx context.Context, home, company string) (first at
 		return nil
 	})
 	return first, err
-}
-
-// PayRunAdjusted reports whether days of a run have adjustments, which keeps it from being reopened.
-func (db *DB) PayRunAdjusted(ctx context.Context, home, company string, run payroll.Run) (adjusted bool, err error) {
-	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		v.queueRunAdjusted(run, &adjusted)
-		return nil
-	})
-	return adjusted, err
 }
 
 func (v *companyView) queueRunAdjusted(run payroll.Run, adjusted *bool) {

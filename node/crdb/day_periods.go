@@ -5,14 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -135,37 +133,6 @@ func (db *DB) laterPeriods(ctx context.Context, home, company string, since atte
 		}
 	}
 	return periods, err
-}
-
-// Adjustments returns the adjustments that are booked between two dates, in the order of their work dates.
-// An adjustment is booked in an open period. NotHome means that the company has another home.
-func (db *DB) Adjustments(
-	ctx context.Context, home region.Name, company, employee string, from, to attendance.Date,
-) (list []timesheet.Adjustment, err error) {
-	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list = nil
-		var seq int64
-		var document string
-		var madeAt time.Time
-		rows, err := v.last().query(ctx, `SELECT a.seq, a.document, a.made_at FROM adjustments AS a
-			WHERE HERE(a) AND ($6 = '' OR a.employee_id = $6) AND `+booked+`
-			ORDER BY a.work_date, a.employee_id, a.seq`, from.Time(), to.Time(), employee)
-		if err != nil {
-			return err
-		}
-		_, err = pgx.ForEachRow(rows, []any{&seq, &document, &madeAt}, func() error {
-			var a timesheet.Adjustment
-			if err := json.Unmarshal([]byte(document), &a); err != nil {
-				return unknownDocument("adjustments", company, err)
-			}
-			a.Seq = seq
-			a.MadeAt = madeAt.UTC()
-			list = append(list, a)
-			return nil
-		})
-		return err
-	})
-	return list, err
 }
 
 // isClosed reports whether a date lies in one of the closed periods.

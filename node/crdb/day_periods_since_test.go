@@ -61,7 +61,7 @@ func TestAdjustmentsAreFoundWithAndWithoutTheirColumn(t *testing.T) {
 					string(foldHome), company, a.WorkDate.Time(), 2*i+j, a.Document(), column)
 			}
 		}
-		list, err := s.Adjustments(s.ctx, foldHome, company, "", from, to)
+		list, err := s.adjustments(foldHome, company, from, to)
 		s.must(err)
 		var got []int64
 		for i := range list {

@@ -19,7 +19,7 @@ func TestAnEmployeeExportHasDevicesAndNoSecrets(t *testing.T) {
 		for role, device := range map[string]string{"manager": "iPhone", "kiosk": "iPad"} { // a kiosk is not a person
 			digest := "digest" + role + m.id
 			added := m.AddCode(m.ctx, anOperator, digest, enrol.Session{Company: m.id, Role: role, Subject: "ana", CodeEnds: ends, Ends: ends})
-			_, begun := m.BeginSessionOn(m.ctx, digest, digest, device)
+			_, begun := m.BeginSession(m.ctx, digest, digest, device)
 			err = errors.Join(err, added, begun)
 		}
 		var file strings.Builder

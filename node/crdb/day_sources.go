@@ -2,18 +2,13 @@ package crdb
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/days/correction"
-	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/region"
 )
 
 // saveContactsSQL stores contacts, and checks the fence by a join as dml/insert.sql does. The later report wins,
@@ -206,22 +201,6 @@ func (db *DB) Member(ctx context.Context, home, company, employee string) (m boa
 		return m, false, err
 	}
 	return list[0], true, err
-}
-
-// Correction returns a correction in its present state, or NotFound. NotHome means that the company has another home.
-func (db *DB) Correction(ctx context.Context, home region.Name, company string, id attendance.ID) (entry correction.Entry, err error) {
-	found := true
-	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		entry, err = findCorrection(ctx, v.last(), id)
-		if found = !errors.Is(err, pgx.ErrNoRows); !found {
-			return nil
-		}
-		return err
-	})
-	if err == nil && !found {
-		err = punch.Errorf(punch.NotFound, "the company has no correction with the id %s", id)
-	}
-	return entry, err
 }
 
 // LatestCanary returns when the canary of a home was last heard, and the zero time without a canary. Its company is named

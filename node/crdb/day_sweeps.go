@@ -236,8 +236,3 @@ func scanPending(row pgx.CollectableRow) (p timesheet.Pending, err error) {
 	p.To = dateOf(to)
 	return p, err
 }
-
-// Done is DoneWithAll.
-func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
-	return db.DoneWithAll(ctx, home, rows)
-}

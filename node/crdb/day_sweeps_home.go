@@ -59,9 +59,9 @@ func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time
 	return companies, err
 }
 
-// DoneWithAll implements timesheet.Store. It skips a company that is moving, whose rows in pending move with it and are
+// Done implements timesheet.Store. It skips a company that is moving, whose rows in pending move with it and are
 // folded again at its new home.
-func (db *DB) DoneWithAll(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
+func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
 	employees := make(map[string][]string)
 	marks := make(map[string][][16]byte)
 	// The ids and the marks can be matched as two separate lists, because each row has a unique mark.

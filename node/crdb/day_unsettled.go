@@ -7,7 +7,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/region"
 )
 
 const (
@@ -54,19 +53,6 @@ func (db *DB) FoldsPending(ctx context.Context, home, company string, to attenda
 		return nil
 	})
 	return pending, err
-}
-
-// Unsettled returns what can still change the days from one date to another. NotHome means that the company has another
-// home.
-func (db *DB) Unsettled(
-	ctx context.Context, home region.Name, company string, from, to attendance.Date,
-) (u board.Unsettled, err error) {
-	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		u = board.Unsettled{}
-		v.queueUnsettled(from, to, &u)
-		return nil
-	})
-	return u, err
 }
 
 func (v *companyView) queueUnsettled(from, to attendance.Date, u *board.Unsettled) {

@@ -6,7 +6,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
 func TestUnsettledFindsSessionsWithoutAnOutAndPendingWork(t *testing.T) {
@@ -15,7 +17,7 @@ func TestUnsettledFindsSessionsWithoutAnOutAndPendingWork(t *testing.T) {
 		date, at := workday()
 		read := func(from, to attendance.Date) board.Unsettled {
 			t.Helper()
-			u, err := s.Unsettled(s.ctx, foldHome, company, from, to)
+			u, err := s.unsettled(foldHome, company, from, to)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -39,4 +41,10 @@ func TestUnsettledFindsSessionsWithoutAnOutAndPendingWork(t *testing.T) {
 			t.Errorf("got %+v, want cleo's open session", u)
 		}
 	})
+}
+
+// unsettled returns what can still change the days from one date to another.
+func (s *testStore) unsettled(home region.Name, company string, from, to attendance.Date) (board.Unsettled, error) {
+	open, err := s.OpenPoints(s.ctx, string(home), company, payroll.Run{From: from, To: to}, false)
+	return open.Unsettled, err
 }

@@ -145,10 +145,8 @@ func (db *DB) LastChanges(ctx context.Context, home string, companies []string) 
 
 // The statements of webhooks. While a company moves its rows are read-only, so no webhook of it is served.
 const (
-	// homeWebhooksSQL reads the operator's active webhooks of a home with their backlogs, and listedWebhooksSQL those of the
-	// companies $2. If retention has deleted the first change of a backlog, the current time stands in for that change's
-	// time, so that the backlog is still reported.
-	homeWebhooksSQL   = backlogColumns + "\nFROM webhooks AS w" + backlogJoins + ` AND w.crdb_region = $1::text::crdb_internal_region`
+	// listedWebhooksSQL reads the operator's active webhooks of the companies $2 with their backlogs. If retention has deleted
+	// the first change of a backlog, the current time stands in for that change's time, so that the backlog is still reported.
 	listedWebhooksSQL = backlogColumns + listedWebhooks + backlogJoins
 
 	listedWebhooks = `
@@ -191,23 +189,14 @@ JOIN changes AS c
 			next_at = excluded.next_at, last_error = excluded.last_error, changed_at = excluded.changed_at`
 )
 
-// Webhooks implements feed.WebhookStore.
-func (db *DB) Webhooks(ctx context.Context, home string) (list []feed.WebhookState, err error) {
-	return db.pollBacklogs(ctx, home, homeWebhooksSQL)
-}
-
 // OperatorsWebhooks implements feed.WebhookStore.
 func (db *DB) OperatorsWebhooks(ctx context.Context, home string, companies []string) ([]feed.WebhookState, error) {
 	if len(companies) == 0 {
 		return nil, nil
 	}
-	return db.pollBacklogs(ctx, home, listedWebhooksSQL, companies)
-}
-
-func (db *DB) pollBacklogs(ctx context.Context, home, sql string, args ...any) ([]feed.WebhookState, error) {
 	return webhookPoll[feed.WebhookState]{
-		sql:        db.byKey(sql),
-		args:       args,
+		sql:        db.byKey(listedWebhooksSQL),
+		args:       []any{companies},
 		ofOperator: true,
 		scan: func(row pgx.CollectableRow) (w feed.WebhookState, err error) {
 			var oldest *time.Time

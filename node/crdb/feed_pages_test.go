@@ -64,13 +64,13 @@ func TestPagesOfAHistoryAreBoundedInBytes(t *testing.T) {
 		company, date := s.largeChanges(500, 500, 500, 2000, 1, 1), attendance.DateOf(time.Date(2026, 11, 2, 0, 0, 0, 0, time.UTC))
 		var after int64
 		for _, last := range []int64{2, 3, 4, 6} {
-			list, more, err := s.DayHistoryPage(s.ctx, "us-east", company, "anna", date, after)
+			list, more, err := s.DayHistory(s.ctx, "us-east", company, "anna", date, after)
 			if err != nil || int64(len(list)) != last-after || list[0].Seq != after+1 || more != (last < 6) {
 				t.Fatalf("%d changes after %d, more: %t, %v; want those up to %d", len(list), after, more, err, last)
 			}
 			after = last
 		}
-		if list, more, err := s.DayHistoryPage(s.ctx, "us-east", company, "ben", date, 0); err != nil || more || len(list) > 0 {
+		if list, more, err := s.DayHistory(s.ctx, "us-east", company, "ben", date, 0); err != nil || more || len(list) > 0 {
 			t.Errorf("ben has %d changes, more: %t, %v; want none", len(list), more, err)
 		}
 	})

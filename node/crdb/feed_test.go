@@ -18,6 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -94,7 +95,7 @@ func mustReceive(tb testing.TB) *receiver {
 	r.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		body, err := io.ReadAll(q.Body)
 		if err == nil {
-			err = feed.Verify(webhookSecret, q.Header.Get(feed.SignatureHeader), body, time.Now(), time.Minute)
+			err = checkSignature(webhookSecret, q.Header, body)
 		}
 		var c struct {
 			Seq      int64
@@ -113,7 +114,7 @@ func mustReceive(tb testing.TB) *receiver {
 			return
 		}
 		r.accepted[c.Employee] = append(r.accepted[c.Employee], c.Seq)
-		r.ids[q.Header.Get(feed.DeliveryHeader)]++
+		r.ids[q.Header.Get("Punchclock-Delivery")]++
 	}))
 	tb.Cleanup(r.Close)
 	return r
@@ -243,7 +244,7 @@ func TestWebhooksRestDuringAMove(t *testing.T) {
 		}
 		s.awaitPolls()
 		for _, home := range []string{"us-east", "eu-west"} {
-			list, err := s.Webhooks(s.ctx, home)
+			list, err := s.OperatorsWebhooks(s.ctx, home, []string{company})
 			if err != nil || slices.ContainsFunc(list, func(w feed.WebhookState) bool { return w.Company == company }) {
 				t.Errorf("%s serves %+v, %v; want no webhook of the company", home, list, err)
 			}
@@ -258,4 +259,18 @@ func TestWebhooksRestDuringAMove(t *testing.T) {
 			t.Errorf("listed %+v, %v; want the one that is carried", list, err)
 		}
 	})
+}
+
+// checkSignature verifies a delivery as the manual tells receivers to.
+func checkSignature(secret string, header http.Header, body []byte) error {
+	signature := header.Get("Punchclock-Signature")
+	var seconds int64
+	if _, err := fmt.Sscanf(signature, "t=%d,", &seconds); err != nil {
+		return err
+	}
+	at := time.Unix(seconds, 0)
+	if time.Since(at).Abs() > time.Minute || signature != webhooks.Sign(secret, at, body) {
+		return fmt.Errorf("the signature %s is old, or does not fit the body and the secret", signature)
+	}
+	return nil
 }

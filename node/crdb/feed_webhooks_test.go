@@ -29,7 +29,7 @@ func TestTheStandardLibraryVerifiesWebhooksThroughARotation(t *testing.T) {
 				}
 			}
 			for name, secret := range map[string]string{"own-old": webhookSecret, "own-new": next} {
-				if feed.Verify(secret, r.Header.Get(feed.SignatureHeader), body, time.Now(), time.Minute) == nil {
+				if checkSignature(secret, r.Header, body) == nil {
 					names = append(names, name)
 				}
 			}
@@ -75,7 +75,7 @@ func TestGoneDisablesAWebhookAndLosesNothing(t *testing.T) {
 		s.awaitPolls()
 		s.sender("us-east", company)
 		await(t, "the webhook is no longer served", func() bool {
-			list, err := s.Webhooks(s.ctx, "us-east")
+			list, err := s.OperatorsWebhooks(s.ctx, "us-east", []string{company})
 			return err == nil && !slices.ContainsFunc(list, func(w feed.WebhookState) bool { return w.Company == company })
 		})
 		if list, err := s.ListWebhooks(s.ctx, company); err != nil || !list[0].Disabled {
@@ -103,7 +103,7 @@ func TestAWebhookWithWorkIsListedAsItIsNow(t *testing.T) {
 		s.must(s.SaveDeliveries(s.ctx, "us-east", &w, 3, nil, nil))
 		s.must(s.RemoveWebhook(s.ctx, anOperator, company, "removed"))
 
-		list, err := s.Webhooks(s.ctx, "us-east")
+		list, err := s.OperatorsWebhooks(s.ctx, "us-east", []string{company})
 		list = slices.DeleteFunc(list, func(w feed.WebhookState) bool { return w.Company != company })
 		if err != nil || len(list) != 1 || list[0].NextSeq != 3 {
 			t.Errorf("listed %+v, %v; want one webhook with change 3 next", list, err)

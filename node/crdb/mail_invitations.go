@@ -9,33 +9,29 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
 )
 
-// reinviteAfter is the time during which an address gets no second invitation, so that a retried request sends no more
-// mail.
-const reinviteAfter = notify.ReinviteAfter
-
-// InviteByMailAs is InviteByMail with the rights of an actor.
+// InviteByMail queues an invitation for each of the employees who has an e-mail address, with the rights of an actor.
 //
 // A manager may have entered her own address on a colleague's record. So an invitation to an unconfirmed address signs in
 // as an employee only, whoever sends it, and its session ends when the address is replaced. An invitation to a confirmed
 // address depends on the address only until it is used. The address and its confirmation are read together, and the
 // message goes to no other address, so a change in between cannot redirect the roles.
-func (db *DB) InviteByMailAs(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
-	if err := by.Need(auth.MakeCode); err != nil {
+func (db *DB) InviteByMail(ctx context.Context, by access.Actor, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
+	if err := by.Need(rights.MakeCode); err != nil {
 		return result, err
 	}
 	var employees []signin.Employee
 	var recent []string
 	_, err = db.readCompany(ctx, home, in.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		into(&recent, scanInvitedAddress, v.queue(`SELECT n.notice FROM notices AS n
-			WHERE HERE(n) AND n.employee_id = ANY ($4::text[]) AND n.notice LIKE 'invitation/%' AND n.made_at > $5`, in.Employees, now.Add(-reinviteAfter)))
+			WHERE HERE(n) AND n.employee_id = ANY ($4::text[]) AND n.notice LIKE 'invitation/%' AND n.made_at > $5`, in.Employees, now.Add(-notify.ReinviteAfter)))
 		v.queueSignInPeople(&employees, in.Employees...)
 		return nil
 	})
@@ -73,7 +69,7 @@ func (db *DB) InviteByMailAs(ctx context.Context, by access.Actor, home string, 
 	for i, made := range invitations {
 		// The time is truncated so that concurrent requests produce the same ref, and only one of their notices is
 		// stored.
-		ref := fmt.Sprintf("%s-%d", people[made.Employee].Digest(), now.Truncate(reinviteAfter).Unix())
+		ref := fmt.Sprintf("%s-%d", people[made.Employee].Digest(), now.Truncate(notify.ReinviteAfter).Unix())
 		list[i] = &notify.Notice{Employee: made.Employee, Kind: notify.Invitation, Ref: ref}
 		list[i].Code, _ = enrol.CodeDigest(made.Code)
 	}

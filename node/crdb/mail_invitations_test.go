@@ -59,14 +59,14 @@ func (m *mailroom) invitation(people ...string) access.Invite {
 }
 
 func (m *mailroom) inviteByMail(people ...string) {
-	_, err := m.InviteByMail(m.ctx, string(foldHome), m.invitation(people...), time.Now())
+	_, err := m.InviteByMail(m.ctx, anOperator, string(foldHome), m.invitation(people...), time.Now())
 	m.must(err)
 }
 
 func (m *mailroom) signsIn(person, text string) {
 	m.tb.Helper()
 	digest, _ := enrol.CodeDigest(regexp.MustCompile(`#code=(\S+)`).FindStringSubmatch(text)[1])
-	if s, err := m.BeginSession(m.ctx, digest, m.id+person); err != nil || s.Subject != person {
+	if s, err := m.BeginSession(m.ctx, digest, m.id+person, ""); err != nil || s.Subject != person {
 		m.tb.Errorf("the code signs in %+v, %v; want %s", s, err, person)
 	}
 }
@@ -76,7 +76,7 @@ func TestAnInvitationWhoseCommitIsNotConfirmedLeavesOneCode(t *testing.T) {
 		db, writes := m.losingACommit()
 		ctx, span := m.deps.Tracer.Tracer("test").Start(m.ctx, "invite")
 		defer span.End()
-		list, err := db.Invite(ctx, m.invitation("ana"))
+		list, err := db.Invite(ctx, anOperator, m.invitation("ana"))
 		m.must(err)
 		codes := m.count(`SELECT count(*) FROM sessions WHERE company_id = $1`, m.id)
 		audited := m.count(`SELECT count(*) FROM audit WHERE crdb_region = 'us-east' AND company_id = $1 AND action = $2`, m.id, madeCode)
@@ -133,7 +133,7 @@ func TestAnInvitationOfAnOlderNodeIsCheckedWhenItIsUsed(t *testing.T) {
 			}
 			digest, _ := enrol.CodeDigest(code)
 			for range 2 { // the repetition reads what the first call has stored
-				session, err := m.BeginSession(m.ctx, digest, m.id+c.person)
+				session, err := m.BeginSession(m.ctx, digest, m.id+c.person, "")
 				if punch.CodeOf(err) != c.refusal || (err == nil && session.Roles+" "+session.Team != c.stored) {
 					t.Errorf("%s got the roles %q and the team %q, %v; want %+v", c.person, session.Roles, session.Team, err, c)
 				}

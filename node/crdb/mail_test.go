@@ -260,7 +260,7 @@ func TestMailedInvitationsKeepNoCodeAndCanBeRevoked(t *testing.T) {
 		now := time.Now()
 		in := access.Invite{Company: m.id, Employees: []string{"ana", "ana", "ben", "tom"}, CodeEnds: now.Add(time.Hour), Ends: now.Add(time.Hour)}
 		for range 2 {
-			_, err := m.InviteByMail(m.ctx, string(foldHome), in, now)
+			_, err := m.InviteByMail(m.ctx, anOperator, string(foldHome), in, now)
 			m.must(err)
 		}
 		_, err := m.EndSessions(m.ctx, anOperator, m.id, "employee", "ben")
@@ -276,7 +276,7 @@ func TestMailedInvitationsKeepNoCodeAndCanBeRevoked(t *testing.T) {
 			t.Errorf("%d notices hold the code", n)
 		}
 		digest, _ := enrol.CodeDigest(code)
-		if s, err := m.BeginSession(m.ctx, digest, m.id); err != nil || s.Subject != "ana" {
+		if s, err := m.BeginSession(m.ctx, digest, m.id, ""); err != nil || s.Subject != "ana" {
 			t.Errorf("the code signs in %+v, %v; want Ana", s, err)
 		}
 	})

@@ -3,7 +3,6 @@ package crdb
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -11,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
-	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
@@ -67,21 +65,9 @@ func (db *DB) PutLeavePolicy(ctx context.Context, company, employee string, p le
 	return err
 }
 
-func (db *DB) Invite(ctx context.Context, in access.Invite) (list []access.Invitation, err error) {
-	return db.InviteAs(ctx, anOperator, in)
-}
-
-func (db *DB) InviteByMail(ctx context.Context, home string, in access.Invite, now time.Time) (result notify.Invited, err error) {
-	return db.InviteByMailAs(ctx, anOperator, home, in, now)
-}
-
 func (db *DB) PutExportLayout(ctx context.Context, company, id string, l *payroll.Layout) (all payroll.Layouts, err error) {
 	plan, err := db.operate(ctx, roster.Change{Company: company}, change.Layout{ID: id, Layout: l})
 	return plan.Layouts, err
-}
-
-func (db *DB) Revoke(ctx context.Context, company, subject string, roles []string) (ended int, err error) {
-	return db.RevokeAs(ctx, anOperator, company, access.SignOut{Subject: subject, Roles: roles})
 }
 
 func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p payperiod.Period, document string) (payperiod.Period, error) {

@@ -49,7 +49,7 @@ func TestAFailedCastIsNeitherAChangedHomeNorTheCallersFault(t *testing.T) {
 
 		ends := time.Now().Add(time.Hour)
 		s.must(db.AddCode(s.ctx, anOperator, "code", enrol.Session{Company: company, Role: "employee", Subject: "anna", CodeEnds: ends, Ends: ends}))
-		_, err = db.BeginSessionOn(s.ctx, "code", "token", "maybe")
+		_, err = db.BeginSession(s.ctx, "code", "token", "maybe")
 		wantCause("the sign-in", err)
 
 		misrouted := []punch.Item{s.item(company, "mars", "anna")}

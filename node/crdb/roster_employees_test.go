@@ -20,7 +20,8 @@ func TestAReturnerHasNoAccessMeanwhileAndReadsBackWhole(t *testing.T) {
 anna,Anna,2020-01-01,2020-06-30,Anna@Example.com,-2:30,2020-01-01
 anna,Anna,2190-01-01,,Anna@Example.com,-2:30,2020-01-01`, 1, 1, 0, 0)
 		await(t, "the end of the first employment", func() bool {
-			ends, err := s.Leavers(s.ctx, "us-east", r.change.Company)
+			limits, err := s.AccessLimits(s.ctx, "us-east", r.change.Company)
+			ends := limits.Ends
 			return err == nil && ends["anna"].Year() == 2020
 		})
 		page, _, err := r.db.RosterPage(s.ctx, "us-east", roster.Query{Company: r.change.Company, Kind: roster.Employees, Limit: 9}, board.Look{Fresh: true})

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -48,7 +49,7 @@ func TestSigningOutReplacesTheKeyOfKioskCodes(t *testing.T) {
 		r := s.rosterOf(s.company("us-east"))
 		r.imports("employees", "employee;name\nanna;Anna\nben;Ben\n", 2, 0, 0, 0)
 		revoke := func(role string) []roster.Person {
-			if _, err := r.db.Revoke(s.ctx, r.change.Company, "anna", []string{role}); err != nil {
+			if _, err := r.db.Revoke(s.ctx, anOperator, r.change.Company, access.SignOut{Subject: "anna", Roles: []string{role}}); err != nil {
 				t.Fatal(err)
 			}
 			list, _, err := r.db.RosterPeople(s.ctx, "us-east", roster.PeopleQuery{Company: r.change.Company, Limit: 2}, board.Look{Fresh: true})

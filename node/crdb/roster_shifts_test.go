@@ -13,7 +13,7 @@ func TestClosingWaitsForANightShiftOfTheRota(t *testing.T) {
 		s.exec(`INSERT INTO shifts (crdb_region, company_id, employee_id, date, document, changed_at) VALUES
 			('us-east', $1, 'anna', '2026-03-31', '{"start":"23:00","end":"09:30"}', now()), ('us-east', $1, 'ben', '2026-03-31', 'null', now())`, company)
 		last := attendance.DateOf(want) - 1
-		u, err := s.Unsettled(s.ctx, "us-east", company, last, last)
+		u, err := s.unsettled("us-east", company, last, last)
 		if got := u.End(last, attendance.DefaultSettings("UTC"), time.UTC); err != nil || !got.Equal(want) {
 			t.Errorf("March ends at %s, %v; want %s", got, err, want)
 		}

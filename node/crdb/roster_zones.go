@@ -3,27 +3,11 @@ package crdb
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
-
-// OwnZones returns today's time zone, by employee id, of each person who has a zone of her own or whose site has one. It
-// covers the ids between first and last.
-func (db *DB) OwnZones(ctx context.Context, home, company, first, last string, look board.Look) (map[string]string, error) {
-	people, err := db.whereabouts(ctx, home, company, look, ` AND e.employee_id BETWEEN $4 AND $5`, first, last)
-	l := db.locator(ctx, home, company, look)
-	zones := make(map[string]string)
-	now := time.Now()
-	for id, w := range people {
-		if name := l.member("", w, now).Zone; name != "" {
-			zones[id] = name
-		}
-	}
-	return zones, cmp.Or(err, l.err)
-}
 
 // ZonesOn is like OwnZones for the whole company, and returns each person's zones on the two dates from and to.
 func (db *DB) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {

@@ -67,7 +67,8 @@ func (l *leaver) readings() (all []string) {
 	const home = string(foldHome)
 	add(l.Changes(l.ctx, home, l.company, 0, 1000))
 	add(l.ChangesWith(l.ctx, home, l.company, l.first.Punch.ID))
-	add(l.DayHistory(l.ctx, foldHome, l.company, l.id, l.date))
+	history, _, historyErr := l.DayHistory(l.ctx, foldHome, l.company, l.id, l.date, 0)
+	add(history, historyErr)
 	for _, byEmployee := range []bool{false, true} {
 		add(l.ExportDays(l.ctx, home, feed.ExportQuery{Company: l.company, From: l.date, To: l.date + 9, Primary: true}, nil, byEmployee, 100))
 	}

@@ -394,7 +394,7 @@ func TestTransportIsVerified(t *testing.T) {
 		"nonsense": {false, false},
 	} {
 		for plaintext, ok := range map[bool]bool{false: want.production, true: want.development} {
-			if err := CheckTransport(url, plaintext); (err == nil) != ok {
+			if err := dbconn.CheckTransport(url, plaintext); (err == nil) != ok {
 				t.Errorf("%s, plain text allowed %t: %v, want success: %t", url, plaintext, err, ok)
 			}
 		}
@@ -402,15 +402,15 @@ func TestTransportIsVerified(t *testing.T) {
 }
 
 func TestCertificateFilesOfAURL(t *testing.T) {
-	certificate, key, authority := CertificateFiles("postgres://u@a:1,b:2/x?sslmode=verify-full&sslcert=%2Fc&sslkey=%2Fk&sslrootcert=%2Fr")
+	certificate, key, authority := dbconn.CertificateFiles("postgres://u@a:1,b:2/x?sslmode=verify-full&sslcert=%2Fc&sslkey=%2Fk&sslrootcert=%2Fr")
 	if certificate != "/c" || key != "/k" || authority != "/r" {
 		t.Errorf("%q %q %q", certificate, key, authority)
 	}
 	t.Setenv("PGSSLROOTCERT", "/from/environment")
-	if _, _, authority := CertificateFiles("postgres://u@a:1/x"); authority != "/from/environment" {
+	if _, _, authority := dbconn.CertificateFiles("postgres://u@a:1/x"); authority != "/from/environment" {
 		t.Errorf("the environment's authority is %q", authority)
 	}
-	if _, _, authority := CertificateFiles("postgres://u@a:1/x?sslrootcert=system"); authority != "" {
+	if _, _, authority := dbconn.CertificateFiles("postgres://u@a:1/x?sslrootcert=system"); authority != "" {
 		t.Errorf("the machine's own list is the file %q", authority)
 	}
 }

@@ -68,7 +68,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 			{"a visit", rules, func() error { return errorOf(s.DB.Visit(s.ctx, home, visit)) }},
 			{"the rota", rules, func() error { return errorOfLook(s.Rota(s.ctx, home, span, fresh)) }},
 			{"the board", "settings", func() error { return errorOfLook(s.CompanyRules(s.ctx, home, c.Company, fresh)) }},
-			{"a closing", "schedules shifts", func() error { return errorOf(s.Unsettled(s.ctx, foldHome, c.Company, today, today)) }},
+			{"a closing", "schedules shifts", func() error { return errorOf(s.unsettled(foldHome, c.Company, today, today)) }},
 			{"a page of settings", "settings", func() error { return page(roster.Settings) }},
 			{"a page of schedules", "schedules", func() error { return page(roster.Schedules) }},
 			{"saving settings", "settings", func() error { return errorOf(s.SaveSettings(s.ctx, c, []attendance.Settings{settings})) }},

@@ -63,9 +63,6 @@ func (q *Queue[T]) Push(company string, value T, size int) {
 	q.count++
 }
 
-// Next returns the value that Pop would remove. It panics if the queue is empty.
-func (q *Queue[T]) Next() T { return q.turns.oldest().entries.oldest().value }
-
 // Pop removes the oldest value of the line whose turn it is. It panics if the queue is empty.
 func (q *Queue[T]) Pop() T {
 	l := q.turns.pop()

@@ -10,8 +10,6 @@ func (q *fifo[T]) len() int { return len(q.list) - q.head }
 
 func (q *fifo[T]) push(v T) { q.list = append(q.list, v) }
 
-func (q *fifo[T]) oldest() T { return q.list[q.head] }
-
 // pop returns the oldest value. There must be one.
 func (q *fifo[T]) pop() T {
 	var none T

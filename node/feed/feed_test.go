@@ -200,24 +200,13 @@ func TestWaitersAreBounded(t *testing.T) {
 }
 
 func TestSignatures(t *testing.T) {
-	at, body := time.Unix(1764318000, 0), []byte(`{"seq":1}`)
-	signature := Sign("s3cret", at, body)
-	if want := len("t=1764318000,v1=") + 64; len(signature) != want {
-		t.Errorf("signature %s has not %d characters", signature, want)
-	}
-	if err := Verify("s3cret", signature, body, at.Add(time.Minute), 5*time.Minute); err != nil {
-		t.Error(err)
-	}
-	for name, err := range map[string]error{
-		"another secret": Verify("other", signature, body, at, time.Minute),
-		"another body":   Verify("s3cret", signature, []byte(`{"seq":2}`), at, time.Minute),
-		"an old one":     Verify("s3cret", signature, body, at.Add(time.Hour), time.Minute),
-		"another time":   Verify("s3cret", strings.Replace(signature, "1764318000", "1764318001", 1), body, at, time.Minute),
-		"none":           Verify("s3cret", "", body, at, time.Minute),
-	} {
-		if err == nil {
-			t.Errorf("%s was accepted", name)
-		}
+	header := make(http.Header)
+	w := Webhook{Secret: "s3cret"}
+	w.sign(header, "one", time.Unix(1764318000, 0), []byte(`{"seq":1}`))
+	// The HMAC-SHA256 of 1764318000.{"seq":1}, computed with Python's hmac.
+	const want = "t=1764318000,v1=4f3746aeb4b2aeeaf7b58a481418288a30da7e296807441f14e8425e87d49c88"
+	if got := header.Get("Punchclock-Signature"); got != want {
+		t.Errorf("the signature is %s, want %s", got, want)
 	}
 }
 
@@ -272,7 +261,7 @@ func mustSend(t *testing.T, m *memory, clock func() time.Time, status func(body 
 		}
 		mu.Lock()
 		defer mu.Unlock()
-		*got = append(*got, r.Header.Get(DeliveryHeader))
+		*got = append(*got, r.Header.Get("Punchclock-Delivery"))
 		w.WriteHeader(status(string(body)))
 	}))
 	t.Cleanup(server.Close)

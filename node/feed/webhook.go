@@ -32,9 +32,8 @@ type Webhook struct {
 	OldSecret string
 }
 
-// States of a webhook and of a delivery.
+// States of a delivery.
 const (
-	Active  = "active"
 	Waiting = "waiting"
 	Dead    = "dead"
 )
@@ -48,12 +47,6 @@ type Delivery struct {
 	NextAt    time.Time
 	LastError string
 }
-
-// Headers of a delivery.
-const (
-	SignatureHeader = "Punchclock-Signature"
-	DeliveryHeader  = "Punchclock-Delivery"
-)
 
 // CheckWebhook names the field that is wrong. private allows plain HTTP, for receivers within a network.
 func CheckWebhook(name, address string, private bool) error {

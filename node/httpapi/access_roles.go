@@ -56,7 +56,7 @@ func (a *API) invite(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	list, err := a.store.InviteAs(c.ctx, c.by(), in)
+	list, err := a.store.Invite(c.ctx, c.by(), in)
 	if err != nil {
 		return reply{}, err
 	}
@@ -135,7 +135,7 @@ func (a *API) signOutDevices(c *call) (reply, error) {
 	}
 	roles := c.by().RolesOfDevices()
 	current, _ := enrol.TokenDigest(bearer(c.r))
-	ended, err := a.store.RevokeAs(c.ctx, c.by(), c.caller.Company, access.SignOut{Subject: employee, Roles: roles, Keep: &current})
+	ended, err := a.store.Revoke(c.ctx, c.by(), c.caller.Company, access.SignOut{Subject: employee, Roles: roles, Keep: &current})
 	if err != nil {
 		return reply{}, err
 	}

@@ -65,7 +65,7 @@ func (a *API) beginSession(c *call) (reply, error) {
 	if !a.codes.Allow() {
 		return reply{}, c.noSlot(punch.RateLimited, time.Second, "too many codes are tried at this node; try again")
 	}
-	s, err := a.store.BeginSessionOn(c.ctx, code, token, access.Platform(c.r.UserAgent()))
+	s, err := a.store.BeginSession(c.ctx, code, token, access.Platform(c.r.UserAgent()))
 	if err != nil {
 		return reply{}, err
 	}
@@ -162,7 +162,7 @@ func (a *API) endSessions(c *call) (reply, error) {
 }
 
 func (a *API) revoke(c *call, out access.SignOut) (w wireEnded, err error) {
-	w.Ended, err = a.store.RevokeAs(c.ctx, c.by(), c.caller.Company, out)
+	w.Ended, err = a.store.Revoke(c.ctx, c.by(), c.caller.Company, out)
 	if err != nil || !out.EndsManager() {
 		return w, err
 	}

@@ -9,11 +9,12 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 )
 
 // levelled serves boards or not.
 type levelled struct {
-	admission.Open
+	opengate.Open
 	without chan struct{} // closed when boards are no longer served
 }
 

@@ -28,7 +28,7 @@ func (a *API) dayHistory(c *call) (reply, error) {
 	var list []timesheet.Change
 	var more bool
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
-		list, more, err = a.store.DayHistoryPage(c.ctx, region.Name(home), c.caller.Company, employee, date, after)
+		list, more, err = a.store.DayHistory(c.ctx, region.Name(home), c.caller.Company, employee, date, after)
 		return err
 	})
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
@@ -117,8 +117,8 @@ func (s *waitingSearch) dates(settled bool) wireWaitingDates {
 // waitingTime answers GET /v1/waiting-time.
 func (a *API) waitingTime(c *call) (reply, error) {
 	p := c.parameters("from", "to", "team", "minutes", "managed", "cursor", "limit")
-	if p.flag("managed") && c.by().OnlyForTeam(auth.DecideRequest) {
-		c.action = auth.DecideRequest // With payroll access, the manager of a team reads more people than she manages.
+	if p.flag("managed") && c.by().OnlyForTeam(rights.DecideRequest) {
+		c.action = rights.DecideRequest // With payroll access, the manager of a team reads more people than she manages.
 	}
 	after := p.dayCursor()
 	limit := p.limit(inbox.MaxDays)

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/punch"
@@ -24,7 +24,7 @@ func (a *API) draftFor(c *call, wanted bool) (*effect.Draft, error) {
 	}
 	draft := new(effect.Draft)
 	c.observe = draft.AddPlan
-	return draft, c.by().Check(auth.ReadTotals)
+	return draft, c.by().Check(rights.ReadTotals)
 }
 
 // impact returns what a draft would change, or nil if there is no draft.

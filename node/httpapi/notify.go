@@ -26,7 +26,7 @@ func (a *API) inviteByMail(c *call) (reply, error) {
 	}
 	var result notify.Invited
 	err = a.deps.Homes.AtHome(c.ctx, in.Company, func(home string) (err error) {
-		result, err = a.store.InviteByMailAs(c.ctx, c.by(), home, in, c.at)
+		result, err = a.store.InviteByMail(c.ctx, c.by(), home, in, c.at)
 		return err
 	})
 	if err != nil {

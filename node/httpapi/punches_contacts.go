@@ -15,12 +15,11 @@ import (
 // recorded punch counts as a heartbeat of its source, and the header Punchclock-Waiting adds how many punches the source
 // still holds. The methods are called on the path of a punch, so they must not block.
 type Contacts interface {
-	// HeardFrom notes that a source has sent a punch which is recorded. reporter is the credential that has sent it.
-	HeardFrom(reporter board.Actor, company, source string, at time.Time)
-	// Heard is like HeardFrom, but does not bind the source to a credential.
-	Heard(company, source string, at time.Time)
-	// ReportFrom notes what a source says that it still holds.
-	ReportFrom(reporter board.Actor, company, source string, w punch.Waiting, at time.Time)
+	// Heard notes that a source has sent a punch which is recorded. reporter is the credential that has sent it.
+	// The zero reporter binds the source to no credential.
+	Heard(reporter board.Actor, company, source string, at time.Time)
+	// Report notes what a source says that it still holds.
+	Report(reporter board.Actor, company, source string, w punch.Waiting, at time.Time)
 	// Ignored counts a header that cannot be read, or that names no source.
 	Ignored()
 }
@@ -51,12 +50,12 @@ func (a *API) heard(c *call, request punch.Request, err error) {
 	if !a.mayReport(c) || c.ownPunch(request.Employee) {
 		// The canary has an employee's token in a company of its own, and its contact shows operators that it runs.
 		if err == nil && request.Source == "canary" && strings.HasPrefix(c.caller.Company, "canary-") {
-			a.deps.Contacts.Heard(c.caller.Company, request.Source, c.at)
+			a.deps.Contacts.Heard(board.Actor{}, c.caller.Company, request.Source, c.at)
 		}
 		return
 	}
 	if header == nil {
-		a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, request.Source, c.at)
+		a.deps.Contacts.Heard(c.actor(), c.caller.Company, request.Source, c.at)
 		return
 	}
 	w, ok := punch.ParseWaiting(header[0])
@@ -101,7 +100,7 @@ func (a *API) heardItems(c *call, items []item) {
 	// punches, and there is no report that says which.
 	case kept == 0:
 		for _, name := range sources {
-			a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, name, c.at)
+			a.deps.Contacts.Heard(c.actor(), c.caller.Company, name, c.at)
 		}
 	}
 }
@@ -121,14 +120,14 @@ func (a *API) report(c *call, w punch.Waiting, ok bool, sources []string) {
 	for _, name := range sources {
 		switch {
 		case w.Until.IsZero():
-			a.deps.Contacts.ReportFrom(c.actor(), c.caller.Company, name, w, c.at)
+			a.deps.Contacts.Report(c.actor(), c.caller.Company, name, w, c.at)
 		case w.Count > 0: // more of the file follows
 		case c.by().Can(rights.ShiftSource):
 			// Any manager of the whole company may import a terminal's file. The import neither binds the source to that
 			// manager nor clears the source's backlog.
-			a.deps.Contacts.Heard(c.caller.Company, name, fileEnd)
+			a.deps.Contacts.Heard(board.Actor{}, c.caller.Company, name, fileEnd)
 		default:
-			a.deps.Contacts.HeardFrom(c.actor(), c.caller.Company, name, fileEnd)
+			a.deps.Contacts.Heard(c.actor(), c.caller.Company, name, fileEnd)
 		}
 	}
 }

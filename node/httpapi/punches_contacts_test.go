@@ -36,23 +36,19 @@ func (c *contacts) take() []string {
 	return lines
 }
 
-func (c *contacts) Heard(company, source string, at time.Time) {
+func (c *contacts) Heard(_ board.Actor, company, source string, at time.Time) {
 	if now.Sub(at).Abs() > time.Minute {
 		source += " at " + at.UTC().Format(time.TimeOnly)
 	}
 	c.add("%s %s heard", company, source)
 }
 
-func (c *contacts) ReportFrom(_ board.Actor, company, source string, w punch.Waiting, _ time.Time) {
+func (c *contacts) Report(_ board.Actor, company, source string, w punch.Waiting, _ time.Time) {
 	oldest := "-"
 	if !w.Oldest.IsZero() {
 		oldest = w.Oldest.Format(time.TimeOnly)
 	}
 	c.add("%s %s holds %d since %s", company, source, w.Count, oldest)
-}
-
-func (c *contacts) HeardFrom(_ board.Actor, company, source string, at time.Time) {
-	c.Heard(company, source, at)
 }
 
 func (c *contacts) Ignored() { c.add("ignored") }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/region"
 )
@@ -123,7 +124,7 @@ func TestEveryRouteMakesOneHopAtMost(t *testing.T) {
 				break
 			}
 		}
-		if got := p.hops.Swap(0); got != want || (rt.action == auth.RecordPunches && got > 0) {
+		if got := p.hops.Swap(0); got != want || (rt.action == rights.RecordPunches && got > 0) {
 			t.Errorf("%s made %d hops, want %d", pattern, got, want)
 		}
 	}

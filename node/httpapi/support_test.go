@@ -22,11 +22,11 @@ import (
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -168,7 +168,7 @@ func (h *harness) start(tb testing.TB, changes []func(*Config, *Deps)) {
 	h.metrics = sdkmetric.NewManualReader()
 	cfg := Config{Node: "us-east-n1-x", Region: "us-east", PunchTimeout: 15 * time.Second, MaxBody: 1 << 20}
 	deps := Deps{
-		Gate: admission.Open{}, Levels: admission.Open{}, Recorder: h.store, Reader: h.store, Auth: h.mustVerifier(tb), Cluster: h.cluster,
+		Gate: opengate.Open{}, Levels: opengate.Open{}, Recorder: h.store, Reader: h.store, Auth: h.mustVerifier(tb), Cluster: h.cluster,
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Pages: idle{}, Contacts: &h.contacts,
 		ResendSince: func() string { return "" },
 		Swamped:     func() bool { return false },

@@ -20,6 +20,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -35,7 +36,7 @@ const home = "eu-west" // the region of the called node
 // mustServe runs the handler on loopback over HTTP/2 in plain text, as a node with --insecure, and returns its address.
 func mustServe(tb testing.TB, home Home) string {
 	tb.Helper()
-	server := httptest.NewUnstartedServer(NewHandler(Deps{Home: home, Gate: admission.Open{}, Tracer: tracenoop.NewTracerProvider()}))
+	server := httptest.NewUnstartedServer(NewHandler(Deps{Home: home, Gate: opengate.Open{}, Tracer: tracenoop.NewTracerProvider()}))
 	server.Config.Protocols = new(http.Protocols)
 	server.Config.Protocols.SetUnencryptedHTTP2(true)
 	server.Start()
@@ -119,7 +120,7 @@ func TestEachItemHasItsOwnResult(t *testing.T) {
 // stored without a field that its device sent.
 func TestAFieldOfANewerReleaseIsNotDropped(t *testing.T) {
 	recorded := 0
-	h := &handler{gate: admission.Open{}, tracer: tracenoop.NewTracerProvider().Tracer(""), home: homeFunc(func(items []punch.Item) []punch.Outcome {
+	h := &handler{gate: opengate.Open{}, tracer: tracenoop.NewTracerProvider().Tracer(""), home: homeFunc(func(items []punch.Item) []punch.Outcome {
 		recorded += len(items)
 		return make([]punch.Outcome, len(items))
 	})}
@@ -311,7 +312,7 @@ func FuzzRecord(f *testing.F) {
 		if proto.Unmarshal(raw, &req) != nil {
 			return
 		}
-		h := &handler{gate: admission.Open{}, tracer: tracenoop.NewTracerProvider().Tracer(""), home: homeFunc(func(items []punch.Item) []punch.Outcome {
+		h := &handler{gate: opengate.Open{}, tracer: tracenoop.NewTracerProvider().Tracer(""), home: homeFunc(func(items []punch.Item) []punch.Outcome {
 			for i := range items {
 				if err := items[i].Validate(); err != nil {
 					t.Errorf("an invalid item reached the batcher: %v", err)

@@ -189,13 +189,9 @@ func (t *Tracker) find(k key) *source {
 	return s
 }
 
-// Heard notes that a source has sent a punch which is recorded.
-func (t *Tracker) Heard(company, name string, at time.Time) {
-	t.HeardFrom(board.Actor{}, company, name, at)
-}
-
-// HeardFrom is Heard for a contact that counts only if the source is unbound or bound to the reporter.
-func (t *Tracker) HeardFrom(reporter board.Actor, company, name string, at time.Time) {
+// Heard notes that a source has sent a punch which is recorded. The contact counts only if the source is unbound or bound to
+// the reporter. The zero reporter binds the source to no credential.
+func (t *Tracker) Heard(reporter board.Actor, company, name string, at time.Time) {
 	if s := t.find(key{company, name, reporter}); s != nil {
 		s.hear(at.UnixMicro())
 	}
@@ -212,13 +208,8 @@ func (s *source) hear(at int64) {
 	}
 }
 
-// Report notes what a source says that it still holds.
-func (t *Tracker) Report(company, name string, w punch.Waiting, at time.Time) {
-	t.ReportFrom(board.Actor{}, company, name, w, at)
-}
-
-// ReportFrom is Report for a report that counts only if the source is unbound or bound to the reporter.
-func (t *Tracker) ReportFrom(reporter board.Actor, company, name string, w punch.Waiting, at time.Time) {
+// Report notes what a source says that it still holds. It counts only if the source is unbound or bound to the reporter.
+func (t *Tracker) Report(reporter board.Actor, company, name string, w punch.Waiting, at time.Time) {
 	t.metrics.taken.Add(1)
 	s := t.find(key{company, name, reporter})
 	if s == nil {

@@ -120,8 +120,8 @@ func TestContactsAreMerged(t *testing.T) {
 		time.Sleep(s.cfg.Every + time.Second)
 		for range 60 {
 			for gate := range 50 {
-				s.Heard("eu/acme", fmt.Sprintf("gate-%d", gate), time.Now())
-				s.Heard("us/initech", fmt.Sprintf("gate-%d", gate), time.Now())
+				s.Heard(board.Actor{}, "eu/acme", fmt.Sprintf("gate-%d", gate), time.Now())
+				s.Heard(board.Actor{}, "us/initech", fmt.Sprintf("gate-%d", gate), time.Now())
 			}
 			time.Sleep(time.Second)
 		}
@@ -145,7 +145,7 @@ func TestContactsSoonShareAStatement(t *testing.T) {
 		s.Start(t.Context())
 		for second := range 180 {
 			for gate := range min(second/3+1, 10) {
-				s.Heard("eu/acme", fmt.Sprintf("gate-%d", gate), time.Now())
+				s.Heard(board.Actor{}, "eu/acme", fmt.Sprintf("gate-%d", gate), time.Now())
 			}
 			if second == 119 {
 				s.db.statementsSince()
@@ -169,21 +169,21 @@ func TestAReportIsWrittenAtOnce(t *testing.T) {
 		defer s.Close(t.Context()) //nolint:errcheck // it never fails
 		at := time.Now()
 		oldest := punch.Microseconds(at.Add(-time.Hour))
-		s.Report("eu/acme", "gate", punch.Waiting{Count: 12, Oldest: oldest, Now: at.Add(2 * time.Second)}, at)
+		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 12, Oldest: oldest, Now: at.Add(2 * time.Second)}, at)
 		time.Sleep(s.cfg.Every + time.Second)
 		synctest.Wait()
 		if c := s.db.contact(t, "eu eu/acme gate"); c.Waiting != 12 || !c.Oldest.Equal(oldest) || *c.ClockOffset != 2*time.Second {
 			t.Errorf("the contact is %+v", c)
 		}
 		s.db.statementsSince()
-		s.Report("eu/acme", "gate", punch.Waiting{}, time.Now())
-		s.Report("eu/acme", "gate", punch.Waiting{Count: 99, Oldest: oldest}, at.Add(-time.Second)) // arrived late
+		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{}, time.Now())
+		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 99, Oldest: oldest}, at.Add(-time.Second)) // arrived late
 		time.Sleep(s.cfg.Every)
 		synctest.Wait()
 		if c := s.db.contact(t, "eu eu/acme gate"); c.Waiting != 0 || s.db.statementsSince() != 1 {
 			t.Errorf("the contact is %+v", c)
 		}
-		s.Report("eu/acme", "gate", punch.Waiting{}, time.Now()) // the same again is a mere contact
+		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{}, time.Now()) // the same again is a mere contact
 		time.Sleep(s.cfg.Every)
 		synctest.Wait()
 		if n := s.db.statementsSince(); n != 0 {
@@ -199,8 +199,8 @@ func TestNothingIsLostWhileADatabaseIsAway(t *testing.T) {
 		s.db.away, s.db.moving = true, "us/initech"
 		s.Start(t.Context())
 		defer s.Close(t.Context()) //nolint:errcheck // it never fails
-		s.Report("eu/acme", "gate", punch.Waiting{Count: 1, Oldest: time.Now()}, time.Now())
-		s.Report("us/initech", "gate", punch.Waiting{Count: 2, Oldest: time.Now()}, time.Now())
+		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 1, Oldest: time.Now()}, time.Now())
+		s.Report(board.Actor{}, "us/initech", "gate", punch.Waiting{Count: 2, Oldest: time.Now()}, time.Now())
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		s.db.mu.Lock()
@@ -229,7 +229,7 @@ func TestSourcesAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newStage(t, func(c *Config) { c.MaxSources = 2 })
 		for i := range 10 {
-			s.Heard("eu/acme", fmt.Sprint(i), time.Now())
+			s.Heard(board.Actor{}, "eu/acme", fmt.Sprint(i), time.Now())
 		}
 		if n := s.held.Load(); n != 2 {
 			t.Errorf("%d sources are in memory, want 2", n)
@@ -270,7 +270,7 @@ func BenchmarkHeard(b *testing.B) {
 	now := time.Now()
 	b.ReportAllocs()
 	for b.Loop() {
-		t.Heard("acme", "gate-3", now)
+		t.Heard(board.Actor{}, "acme", "gate-3", now)
 	}
 }
 
@@ -280,13 +280,13 @@ func TestMereContactsGiveWayToPunches(t *testing.T) {
 		s := newStage(t)
 		s.Start(t.Context())
 		for i := range 50 {
-			s.Heard("busy/acme", fmt.Sprint("gate", i), time.Now())
+			s.Heard(board.Actor{}, "busy/acme", fmt.Sprint("gate", i), time.Now())
 			time.Sleep(time.Second)
 		}
 		if n := s.db.statementsSince(); n != 2 {
 			t.Errorf("%d statements in 50 s, want 2", n)
 		}
-		s.Report("busy/acme", "kiosk", punch.Waiting{Count: 12, Oldest: time.Now()}, time.Now())
+		s.Report(board.Actor{}, "busy/acme", "kiosk", punch.Waiting{Count: 12, Oldest: time.Now()}, time.Now())
 		time.Sleep(s.cfg.Every)
 		if c := s.db.contact(t, "busy busy/acme kiosk"); c.Waiting != 12 {
 			t.Errorf("stored %+v, want 12 waiting", c)

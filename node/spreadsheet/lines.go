@@ -12,12 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/table"
 )
 
-// MaxLine bounds a line in bytes, and so the memory of a reader. The longest valid line of an import is far shorter.
-const MaxLine = table.MaxRowBytes
-
-// ErrLongLine is the error for a line that is longer than MaxLine.
-var ErrLongLine = table.ErrLongLine
-
 // Lines splits a file into lines. A line ends with LF, CR LF, CR CR LF or CR: spreadsheets, terminals and the programs
 // that copy their files write all of them. A quoted field cannot contain a line end: an unclosed quote would otherwise
 // swallow the rest of the file.
@@ -47,7 +41,7 @@ func NewLines(file io.Reader) *Lines {
 // Number returns the number of the last line, as an editor counts, from 1.
 func (l *Lines) Number() int { return l.number }
 
-// Next returns the next line without its line ending. ErrLongLine concerns only that line, and reading can continue. Any
+// Next returns the next line without its line ending. table.ErrLongLine concerns only that line, and reading can continue. Any
 // other error concerns the file, and is io.EOF at its end.
 func (l *Lines) Next() (string, error) {
 	l.buf = l.buf[:0]
@@ -64,8 +58,8 @@ func (l *Lines) Next() (string, error) {
 			l.number++
 			// Terminals fill the last block of a file with NUL, and programs of DOS end a file with 0x1A.
 			return string(bytes.TrimRight(l.buf, "\x00\x1a")), long
-		case len(l.buf) == MaxLine:
-			long = ErrLongLine
+		case len(l.buf) == table.MaxRowBytes:
+			long = table.ErrLongLine
 		default:
 			l.buf = append(l.buf, b)
 		}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 )
 
@@ -27,7 +28,7 @@ func DetectColumns(file io.Reader) ([]string, error) {
 		switch {
 		case err == nil:
 			s.add(lines.Number(), text)
-		case errors.Is(err, spreadsheet.ErrLongLine):
+		case errors.Is(err, table.ErrLongLine):
 		case !errors.Is(err, io.EOF):
 			return nil, fmt.Errorf("read the file after line %d: %w", lines.Number(), err)
 		case s.isUSB():

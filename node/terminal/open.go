@@ -142,7 +142,7 @@ type attlogShape struct {
 func shapeOf(file *io.SectionReader) (s attlogShape) {
 	for lines := spreadsheet.NewLines(fromStart(file)); !s.coded && lines.Number() <= MaxFileLines; {
 		text, err := lines.Next()
-		if err != nil && !errors.Is(err, spreadsheet.ErrLongLine) {
+		if err != nil && !errors.Is(err, table.ErrLongLine) {
 			break
 		}
 		s.header = s.header || (!s.found && isHeader(text))

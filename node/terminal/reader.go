@@ -116,7 +116,7 @@ func NewReader(file io.Reader, cfg Config) (*Reader, error) {
 func (r *Reader) Lines() int { return r.count }
 
 // Text returns the last line of an ATTLOG file, for callers that set refused lines aside. A line longer than
-// spreadsheet.MaxLine is cut.
+// table.MaxRowBytes is cut.
 func (r *Reader) Text() string { return r.text }
 
 // Next returns the next punch. A *Refusal concerns this line alone, and reading goes on after it. io.EOF is
@@ -151,7 +151,7 @@ func (r *Reader) nextAttlog() (line int, in record, refused, err error) {
 		text, err := r.lines.Next()
 		line = r.lines.Number()
 		switch {
-		case errors.Is(err, spreadsheet.ErrLongLine):
+		case errors.Is(err, table.ErrLongLine):
 			return line, record{text: text}, err, nil
 		case err != nil:
 			return line, in, nil, err

@@ -11,8 +11,8 @@ import (
 	"time"
 	"unicode/utf16"
 
+	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/spreadsheet"
 	"github.com/punchclock/punchclock/node/zone"
 )
 
@@ -239,7 +239,7 @@ func TestBadLinesAreRefusedByNumber(t *testing.T) {
 	text := strings.Join([]string{
 		"7\t2026-11-28 08:51:00\t0\t1", "", "x y", "7\t28.11.2026 08:51\t0\t1", "7\t2026-02-30 08:51:00\t0\t1",
 		"7\t2026-11-28 08:51:00\tin\t1", "ä\t2026-11-28 08:51:00\t0\t1", "7\t1969-12-31 08:51:00\t0\t1",
-		strings.Repeat("7", 60) + "\t2026-11-28 08:51:00\t0", strings.Repeat("x", spreadsheet.MaxLine+1), "7\t2026-11-28 08:51:01\t0\xff\t1", "8\t2026-11-28 08:51:00\t0",
+		strings.Repeat("7", 60) + "\t2026-11-28 08:51:00\t0", strings.Repeat("x", table.MaxRowBytes+1), "7\t2026-11-28 08:51:01\t0\xff\t1", "8\t2026-11-28 08:51:00\t0",
 	}, "\n")
 	got, refused := mustRead(t, text, berlin(t))
 	var lines []int

@@ -345,12 +345,12 @@ func TestOwnersShareCompaniesAndMoveFew(t *testing.T) {
 	counts := make(map[string]int)
 	for i := range 3000 {
 		company := fmt.Sprintf("company-%d", i)
-		before, after := owner(three, "eu-west", company), owner(two, "eu-west", company)
+		before, after := Owner(three, "eu-west", company), Owner(two, "eu-west", company)
 		counts[before]++
 		if before != "c" && before != after {
 			t.Fatalf("%s passes from %s to %s although its owner lives", company, before, after)
 		}
-		if got := owner(none, "eu-west", company); got != "x" {
+		if got := Owner(none, "eu-west", company); got != "x" {
 			t.Fatalf("without a ready node in its region, %s belongs to %q, want the node elsewhere", company, got)
 		}
 	}

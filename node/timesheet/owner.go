@@ -6,11 +6,12 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// owner returns the node that sweeps a company. It uses rendezvous hashing (Thaler and Ravishankar, 1998): of the ready
+// Owner returns the node that does a company's background work, which includes the sweep and the delivery of webhooks.
+// It uses rendezvous hashing (Thaler and Ravishankar, 1998): of the ready
 // nodes in the home region, the one with the highest hash of node and company wins. When a node leaves, only its own
 // companies get a new owner. If the region has no ready node, the nodes of all regions share its companies, because their
 // punches are then written by nodes elsewhere.
-func owner(view *region.View, home region.Name, company string) string {
+func Owner(view *region.View, home region.Name, company string) string {
 	if node, found := heaviest(view.In(home), company); found {
 		return node
 	}
@@ -45,9 +46,4 @@ func weight(node, company string) uint64 {
 	x = (x ^ x>>33) * 0xff51afd7ed558ccd
 	x = (x ^ x>>33) * 0xc4ceb9fe1a85ec53
 	return x ^ x>>33
-}
-
-// Owner returns the node that does a company's background work, which includes the sweep and the delivery of webhooks.
-func Owner(view *region.View, home region.Name, company string) string {
-	return owner(view, home, company)
 }

@@ -167,7 +167,7 @@ func (s *sweeper) pendingStep(ctx context.Context, now time.Time) (worked bool, 
 func (s *sweeper) removePending(ctx context.Context, done []Pending) (err error) {
 	const tries = 5
 	for range tries {
-		if err = s.w.f.deps.Store.DoneWithAll(fairshare.Impatient(ctx), s.w.home, done); !fairshare.IsLocked(err) {
+		if err = s.w.f.deps.Store.Done(fairshare.Impatient(ctx), s.w.home, done); !fairshare.IsLocked(err) {
 			break
 		}
 	}

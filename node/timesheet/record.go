@@ -6,15 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
-	"github.com/punchclock/punchclock/region"
 )
-
-// Company names a company and its home, which the fence on the attendance tables checks. While a company moves, its rows
-// in those tables are read-only.
-type Company struct {
-	ID   string
-	Home region.Name
-}
 
 // Span is what is folded: the work dates From to To of one employee.
 type Span struct {

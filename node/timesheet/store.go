@@ -56,8 +56,8 @@ type Store interface {
 	// WithPending returns at least the companies that have a refold which was queued after since. It may miss those of the
 	// last seconds.
 	WithPending(ctx context.Context, home region.Name, since time.Time) ([]string, error)
-	// DoneWithAll removes finished refolds from the queue. It leaves those whose Mark has changed since they were read.
-	DoneWithAll(ctx context.Context, home region.Name, rows []Pending) error
+	// Done removes finished refolds from the queue. It leaves those whose Mark has changed since they were read.
+	Done(ctx context.Context, home region.Name, rows []Pending) error
 	// SmallCompanies returns, by company, the employees who have a punch or a day in the first span of its work, and also
 	// its whole roster if roster is set. It leaves out companies with thousands of rows, which the caller reads in pages.
 	SmallCompanies(ctx context.Context, home region.Name, work []Work, roster bool) (map[string][]string, error)

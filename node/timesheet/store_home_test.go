@@ -60,7 +60,7 @@ func (m *modelStore) WithPending(_ context.Context, _ region.Name, since time.Ti
 	return found, nil
 }
 
-func (m *modelStore) DoneWithAll(_ context.Context, _ region.Name, rows []Pending) error {
+func (m *modelStore) Done(_ context.Context, _ region.Name, rows []Pending) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, row := range rows {

@@ -424,7 +424,7 @@ func ownedBy(name string) string {
 		{Node: "a", Region: "eu-west", State: region.Ready}, {Node: "b", Region: "eu-west", State: region.Ready},
 	})
 	for i := range 100 {
-		if c := string(rune('a'+i%26)) + string(rune('a'+i/26)) + "-company"; owner(view, "eu-west", c) == name {
+		if c := string(rune('a'+i%26)) + string(rune('a'+i/26)) + "-company"; Owner(view, "eu-west", c) == name {
 			return c
 		}
 	}

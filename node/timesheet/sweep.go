@@ -119,10 +119,6 @@ func (c *sweep) wakeBy(t time.Time) {
 	}
 }
 
-// listPage is large enough to list all companies of a home in one statement. Their ids are the only thing that an idle
-// node reads for every company.
-const listPage = 100_000
-
 func newSweeper(w *worker) *sweeper {
 	s := &sweeper{w: w, dueLeft: make(map[string]bool), passed: make(map[string]Handover), unsaved: make(map[string]bool)}
 	now := w.f.deps.Clock()
@@ -270,7 +266,7 @@ func (s *sweeper) divide(view *region.View) {
 		if c == nil {
 			c = &sweep{company: name}
 		}
-		owns := owner(view, s.w.home, name) == s.w.f.cfg.Node
+		owns := Owner(view, s.w.home, name) == s.w.f.cfg.Node
 		if owns && !c.owned {
 			s.gained = append(s.gained, name)
 			c.saved = nil // another owner may have changed it

@@ -138,7 +138,10 @@ var layers = []layer{
 		mayImport: []string{calculation},
 		reason:    "A day is a pure function of punches and rules, which a verifier must be able to compute again.",
 	},
-	{name: "the monitoring", packages: []string{"tracing/monitoring"}, reason: "Alerts know a node only by its metrics."},
+	{
+		name: "the monitoring", packages: []string{"tracing/monitoring/..."}, mayImport: []string{"the monitoring"},
+		reason: "Alerts know a node only by its metrics.",
+	},
 	{
 		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation, "node/auth"},
 		reason: "A subject's rules are handed their facts. Declare an interface, and let package node join the two.",

@@ -1,4 +1,4 @@
-package monitoring
+package monitoring_test
 
 import (
 	"context"
@@ -27,6 +27,8 @@ import (
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/traceview"
 	"github.com/punchclock/punchclock/tracing"
+	"github.com/punchclock/punchclock/tracing/monitoring"
+	"github.com/punchclock/punchclock/tracing/monitoring/monitoringtest"
 )
 
 // collectorConfig is the part of the collector's configuration that a test can check without a collector.
@@ -39,7 +41,7 @@ type collectorConfig struct {
 
 func mustCollector(t *testing.T, file string) (c collectorConfig) {
 	t.Helper()
-	text, err := Files.ReadFile("collector/" + file)
+	text, err := monitoring.Files.ReadFile("collector/" + file)
 	if err == nil {
 		err = yaml.Unmarshal(text, &c)
 	}
@@ -87,7 +89,7 @@ func TestCollectorPipelines(t *testing.T) {
 // TestCollectorKeepsTheDatabaseMetricsInUse compares the list in metrics.yaml with rules and dashboards.
 // Otherwise a metric that the collector drops would be missed only when its alert is needed.
 func TestCollectorKeepsTheDatabaseMetricsInUse(t *testing.T) {
-	text, err := Files.ReadFile("collector/metrics.yaml")
+	text, err := monitoring.Files.ReadFile("collector/metrics.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,7 +119,7 @@ func TestCollectorKeepsTheDatabaseMetricsInUse(t *testing.T) {
 	if _, ok := jobs["punchclock"]; !ok || kept == nil {
 		t.Fatalf("the jobs are %v; the rules know punchclock and cockroachdb", slices.Collect(maps.Keys(jobs)))
 	}
-	named, err := Metrics()
+	named, err := monitoringtest.Metrics()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +187,7 @@ func TestDeployedCollectorIsTheTestedOne(t *testing.T) {
 	var deployed struct {
 		Release struct{ Collector struct{ Version string } }
 	}
-	text, err1 := Files.ReadFile("collector/builder.yaml")
+	text, err1 := monitoring.Files.ReadFile("collector/builder.yaml")
 	live, err2 := os.ReadFile("../../terraform/live/deployment.json")
 	if err := errors.Join(err1, err2, yaml.Unmarshal(text, &built), json.Unmarshal(live, &deployed)); err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package monitoring
+package monitoring_test
 
 import (
 	"maps"
@@ -8,11 +8,14 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"github.com/punchclock/punchclock/tracing/monitoring"
+	"github.com/punchclock/punchclock/tracing/monitoring/monitoringtest"
 )
 
-func mustRules(t *testing.T) []Rule {
+func mustRules(t *testing.T) []monitoring.Rule {
 	t.Helper()
-	rules, err := Rules()
+	rules, err := monitoring.Rules()
 	if err != nil || len(rules) == 0 {
 		t.Fatalf("%d rules: %v", len(rules), err)
 	}
@@ -96,13 +99,13 @@ func TestAlertsSayWhatIsWrongAndWhatToDo(t *testing.T) {
 }
 
 func TestRecordedNamesAreDefinedOnceAndUsed(t *testing.T) {
-	expressions, err := Expressions()
+	expressions, err := monitoringtest.Expressions()
 	if err != nil {
 		t.Fatal(err)
 	}
 	used := make(map[string]bool)
 	for _, e := range expressions {
-		names, err := e.names()
+		names, err := e.Names()
 		if err != nil {
 			t.Error(err)
 		}
@@ -137,12 +140,12 @@ func TestMetricsAreFoundInExpressions(t *testing.T) {
 		`six and seven unless on (eight) nine:ten * on (a) group_left (b) sum (eleven) without (twelve)`: {"six", "seven", "nine:ten", "eleven"},
 		"`thirteen` == 2h or -fourteen^2": {"fourteen"},
 	} {
-		if got, err := (Expression{PromQL: text}).names(); err != nil || !slices.Equal(got, want) {
+		if got, err := (monitoringtest.Expression{PromQL: text}).Names(); err != nil || !slices.Equal(got, want) {
 			t.Errorf("%s names %v, %v, want %v", text, got, err, want)
 		}
 	}
 	for _, text := range []string{`{__name__=~"one.*"}`, `sum({job="x"})`, `one or {a="b"}`} {
-		if got, err := (Expression{PromQL: text}).names(); err == nil {
+		if got, err := (monitoringtest.Expression{PromQL: text}).Names(); err == nil {
 			t.Errorf("%s is accepted, with the names %v", text, got)
 		}
 	}
@@ -152,7 +155,7 @@ func TestMetricsAreFoundInExpressions(t *testing.T) {
 var grafanaUnits = []string{"short", "none", "s", "ns", "reqps", "cps", "bytes", "percentunit"}
 
 func TestDashboards(t *testing.T) {
-	dashboards, err := Dashboards()
+	dashboards, err := monitoringtest.Dashboards()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,7 +195,7 @@ func TestDashboards(t *testing.T) {
 
 var variable = regexp.MustCompile(`\$\{?(\w+)`)
 
-func checkPanel(t *testing.T, file string, p Panel, known []string) {
+func checkPanel(t *testing.T, file string, p monitoringtest.Panel, known []string) {
 	t.Helper()
 	where := file + ": " + p.Title
 	if p.Title == "" || len(p.Description) < 20 {

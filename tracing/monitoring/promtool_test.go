@@ -1,4 +1,4 @@
-package monitoring
+package monitoring_test
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/tracing/monitoring/monitoringtest"
 )
 
 // promtool runs Prometheus' checker. Without it nothing would check the rules, so the tests fail.
@@ -51,7 +52,7 @@ func TestPanelsAsk(t *testing.T) {
 		Name  string `yaml:"name"`
 		Rules []rule `yaml:"rules"`
 	}
-	expressions, err := Expressions()
+	expressions, err := monitoringtest.Expressions()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +60,7 @@ func TestPanelsAsk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	queries := Queries("RUNBOOK.md", string(runbook))
+	queries := monitoringtest.Queries("RUNBOOK.md", string(runbook))
 	if len(queries) == 0 {
 		t.Error("found no query in RUNBOOK.md")
 	}

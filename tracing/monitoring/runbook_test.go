@@ -1,4 +1,4 @@
-package monitoring
+package monitoring_test
 
 import (
 	"flag"
@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/punchclock/punchclock/tracing/monitoring"
 )
 
 //go:generate go test -run TheRunbookSays . -write
@@ -21,7 +23,7 @@ func TestTheRunbookSaysWhatTheRulesSay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	byAlert := make(map[string][]Rule)
+	byAlert := make(map[string][]monitoring.Rule)
 	for _, r := range mustRules(t) {
 		if r.Alert != "" {
 			byAlert[r.Alert] = append(byAlert[r.Alert], r)
@@ -44,9 +46,9 @@ func TestTheRunbookSaysWhatTheRulesSay(t *testing.T) {
 	}
 }
 
-func urgency(rules []Rule) string {
+func urgency(rules []monitoring.Rule) string {
 	has := func(severity string) bool {
-		return slices.ContainsFunc(rules, func(r Rule) bool { return r.Labels["severity"] == severity })
+		return slices.ContainsFunc(rules, func(r monitoring.Rule) bool { return r.Labels["severity"] == severity })
 	}
 	switch {
 	case has("ticket") && has("page"):
@@ -60,7 +62,7 @@ func urgency(rules []Rule) string {
 }
 
 // meaning returns the description that all rules of an alert share.
-func meaning(t *testing.T, rules []Rule) string {
+func meaning(t *testing.T, rules []monitoring.Rule) string {
 	t.Helper()
 	first := rules[0].Annotations["description"]
 	for _, r := range rules {

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -85,7 +85,7 @@ func (s *Service) in(api http.Handler) http.Handler {
 // NewService makes a service without punches.
 func NewService() *Service {
 	return &Service{
-		Gate: admission.Open{}, Levels: admission.Open{}, Work: func() {}, stored: make(map[punch.Key]punch.Stored),
+		Gate: opengate.Open{}, Levels: opengate.Open{}, Work: func() {}, stored: make(map[punch.Key]punch.Stored),
 	}
 }
 

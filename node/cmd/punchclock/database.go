@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
 // commandTimeout bounds a command on the database. An import of 100,000 companies takes some minutes.
@@ -32,7 +33,7 @@ type database struct {
 func (d *database) url() (string, error) {
 	url, err := d.DatabaseURL()
 	if err == nil {
-		err = crdb.CheckTransport(url, d.Insecure)
+		err = dbconn.CheckTransport(url, d.Insecure)
 	}
 	return url, err
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -14,7 +15,7 @@ const allRoles = "all"
 
 // managesRole reports whether the actor may make and end the sessions of a role.
 func (a Actor) managesRole(role string) bool {
-	return role != string(auth.Payroll) || a.Can(auth.MakePayrollCode)
+	return role != string(auth.Payroll) || a.Can(rights.MakePayrollCode)
 }
 
 func (a Actor) managedRoles() []string {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 )
 
 // MaxInvited bounds the people of one Invite.
@@ -28,7 +29,7 @@ type Invite struct {
 // operator it keeps whichever maker the invitation names. A manager of teams or sites must also pass CheckColleague for
 // each invited person.
 func (in Invite) MadeBy(by Actor) (Invite, error) {
-	if err := by.Need(auth.MakeCode); err != nil && !by.ManagesSome() {
+	if err := by.Need(rights.MakeCode); err != nil && !by.ManagesSome() {
 		return in, err
 	}
 	if !by.Has(auth.Operator) {

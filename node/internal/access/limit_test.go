@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 )
 
 func FuzzAnAssignmentCoversExactlyItsPeople(f *testing.F) {
@@ -26,7 +27,7 @@ func FuzzAnAssignmentCoversExactlyItsPeople(f *testing.F) {
 			{}: false, {Team: two}: true, {Site: site}: true, {NextSite: site}: true, {Team: g.Team}: false,
 			{Team: other}: other != "" && (other == one || other == two), {Site: other}: other == site,
 		} {
-			if got := by.Reaches(auth.ReadDays, "ann", m); got != want {
+			if got := by.Reaches(rights.ReadDays, "ann", m); got != want {
 				t.Errorf("the manager of %q reaches %+v: %t, want %t", g.Team, m, got, want)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -42,7 +43,7 @@ func (a Actor) Sender(employee string) punch.Sender {
 func (a Actor) LateSender(employee string) punch.Sender {
 	sender := a.Sender(employee)
 	if sender.Role == string(auth.Manager) && !a.Is(employee) {
-		limited := a.Reach(auth.MakeCorrection) != auth.Company
+		limited := a.Reach(rights.MakeCorrection) != auth.Company
 		sender.Subject = bearer.LateSender(sender.Subject, a.Person(), limited, a.Limit().Teams)
 	}
 	return sender

@@ -119,7 +119,7 @@ func (a Actor) NarrowHistory(q *history.Query) (ofEmployee bool, err error) {
 		return true, nil
 	}
 	q.Ownerless = true
-	if !a.Can(auth.WriteRoster) {
+	if !a.Can(rights.WriteRoster) {
 		return false, history.OwnersOnly()
 	}
 	return false, nil

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -34,7 +35,7 @@ func (s SignOut) Check(by Actor, g Grant, otherOwner bool) error {
 	if by.ManagesSome() && !g.Privileged() && slices.Equal(s.Roles, []string{string(auth.Employee)}) {
 		return nil
 	}
-	if err := by.Need(auth.MakeCode); err != nil {
+	if err := by.Need(rights.MakeCode); err != nil {
 		return err
 	}
 	if s.LocksOutOwner(g) && !otherOwner {

@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -57,7 +58,7 @@ func NewAllowed(by access.Actor, readWith auth.Action, employees []string) (_ *A
 
 // DecidesAboutHerself reports whether the actor is a manager, and may be one of the people.
 func (a *Allowed) DecidesAboutHerself(employees []string) bool {
-	return a.By.Can(auth.DecideRequest) && slices.ContainsFunc(employees, a.By.Is)
+	return a.By.Can(rights.DecideRequest) && slices.ContainsFunc(employees, a.By.Is)
 }
 
 func (a *Allowed) reaches(c Change, employee string) bool {
@@ -71,7 +72,7 @@ func (a *Allowed) approves(employee string) bool {
 // Person returns what the actor may do with a person's days and shifts. A manager's corrections of her own days become requests.
 func (a *Allowed) Person(employee string) []Deed {
 	deeds := []Deed{}
-	if a.By.Can(auth.DecideRequest) && a.reaches(Correction{}, employee) {
+	if a.By.Can(rights.DecideRequest) && a.reaches(Correction{}, employee) {
 		deeds = append(deeds, mayCorrect)
 	}
 	if a.reaches(Shifts{}, employee) {
@@ -104,7 +105,7 @@ func (a *Allowed) Leave(r *leave.Request, today attendance.Date) (deeds []Deed) 
 	if !a.reaches(LeaveDecision{}, r.Employee) {
 		return nil
 	}
-	by := leave.Caller{Manages: a.By.Can(auth.DecideRequest), MayApprove: a.approves(r.Employee), Today: today}
+	by := leave.Caller{Manages: a.By.Can(rights.DecideRequest), MayApprove: a.approves(r.Employee), Today: today}
 	try := func(deed Deed, state leave.State) {
 		copied := *r
 		decision := leave.Decision{State: state, Reason: "any reason"}

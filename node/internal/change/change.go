@@ -72,12 +72,12 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	n, err := c.needs()
 	n.People = append(slices.Clip(n.People), r.selves()...)
 	action := actionOf(c)
-	n.Owner = (action == auth.WriteRoster || action == auth.MakeCorrection) && !r.By.Governs()
+	n.Owner = (action == rights.WriteRoster || action == rights.MakeCorrection) && !r.By.Governs()
 	switch c := c.(type) {
 	case Correction:
 		// Otherwise only self_approval matters, and a program is nobody's self.
 		n.WithoutSettings = r.By.Person() == "" && !correction.RequestsOvertime(&c.Correction)
-		if r.By.Reach(auth.DecideRequest) == auth.None {
+		if r.By.Reach(rights.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
 		} else if r.Seen != "" {
 			n.Days = []timesheet.DayKey{c.day()}
@@ -86,7 +86,7 @@ func (r *Request) Needs(c Change) (Needs, error) {
 		n.OpenRequestsOf = new(r.By.Person()) // Only the corrections of her own days become requests.
 	case CorrectionDecision:
 		n.WithoutSettings = r.By.Person() == ""
-		n.Corrected = r.By.Reach(auth.DecideRequest) == auth.Team
+		n.Corrected = r.By.Reach(rights.DecideRequest) == auth.Team
 	}
 	return n, err
 }
@@ -104,23 +104,23 @@ func (r *Request) selves() []string {
 func actionOf(c Change) auth.Action {
 	switch c.(type) {
 	case Shifts, ImportedShifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
-		return auth.MakeCorrection
+		return rights.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
-		return auth.RequestCorrection
+		return rights.RequestCorrection
 	case CorrectionDecision, TimeDecision, ImportParts, SignOff, SignOffWithdrawal:
-		return auth.DecideRequest
+		return rights.DecideRequest
 	case Period:
-		return auth.ClosePeriods
+		return rights.ClosePeriods
 	case Roles:
-		return auth.AssignRoles
+		return rights.AssignRoles
 	case Layout:
-		return auth.Export
+		return rights.Export
 	case Rates, ImportedRates, WageOptions:
 		return rights.ManageWages
 	case CompanyZone:
-		return auth.Administer
+		return rights.Administer
 	}
-	return auth.WriteRoster
+	return rights.WriteRoster
 }
 
 // decision is one attempt to decide a change.

@@ -4,6 +4,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -62,9 +63,9 @@ func (c Correction) decide(d *decision) error {
 // roster, because such a person can have punches.
 func (d *decision) checkCorrects(employee string) error {
 	switch {
-	case employee == "" && d.By.Reach(auth.ShiftSource) != auth.Company:
+	case employee == "" && d.By.Reach(rights.ShiftSource) != auth.Company:
 		return refuse(punch.Forbidden, "op", "only a manager of the company may shift the times of all punches from one device")
-	case employee != "" && !d.By.Reaches(auth.RequestCorrection, employee, d.member(employee)):
+	case employee != "" && !d.By.Reaches(rights.RequestCorrection, employee, d.member(employee)):
 		return refuse(punch.Forbidden, "employee", "this token is for the employees of other teams or sites")
 	}
 	return nil
@@ -95,7 +96,7 @@ func (c CorrectionDecision) decide(d *decision) error {
 	if !exists {
 		return punch.Errorf(punch.NotFound, "the company has no correction with the id %s", c.Correction)
 	}
-	if !d.By.Reaches(auth.DecideRequest, entry.Employee, d.member(entry.Employee)) {
+	if !d.By.Reaches(rights.DecideRequest, entry.Employee, d.member(entry.Employee)) {
 		return refuse(punch.Forbidden, "id", "this token is for the employees of other teams or sites")
 	}
 	if c.Decision == attendance.Accepted && entry.Decision == attendance.Requested && !d.mayApproveCorrection(entry.Employee) {

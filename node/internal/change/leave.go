@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
@@ -180,7 +181,7 @@ func (c LeaveDecision) decide(d *decision) error {
 
 func (d *decision) leaveCaller(employee string) leave.Caller {
 	return leave.Caller{
-		Manages: d.By.Reach(auth.DecideRequest) != auth.None, Today: d.today, Now: d.stored.Now,
+		Manages: d.By.Reach(rights.DecideRequest) != auth.None, Today: d.today, Now: d.stored.Now,
 		MayApprove: MayApprove(d.By, employee, d.member(employee), d.selfApproval()),
 	}
 }

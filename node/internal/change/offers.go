@@ -5,9 +5,9 @@ import (
 	"reflect"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/usertext"
@@ -28,9 +28,9 @@ const (
 // reports whether the actor may plan for the offer's team or site.
 func MayPlanOffer(by access.Actor, offer *rota.OwnedDocument) bool {
 	if offer.Employee == "" {
-		return by.Reaches(auth.MakeCorrection, "", board.Member{Team: offer.Team, Site: offer.Shift.Site})
+		return by.Reaches(rights.MakeCorrection, "", board.Member{Team: offer.Team, Site: offer.Shift.Site})
 	}
-	return by.Reaches(auth.MakeCorrection, offer.Employee, people.MemberOn(offer.EmployeeTeam, offer.Postings, offer.Date))
+	return by.Reaches(rights.MakeCorrection, offer.Employee, people.MemberOn(offer.EmployeeTeam, offer.Postings, offer.Date))
 }
 
 func offerNeeds(ref rota.OfferRef, people ...string) (Needs, error) {

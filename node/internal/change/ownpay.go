@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
@@ -21,7 +21,7 @@ var ErrOwnPay error = &punch.Error{Code: punch.Forbidden, Field: "self_approval"
 // MayApprove reports whether the actor may decide about an employee's pay without a second person. If she may not, a
 // correction or a leave request waits for someone else's approval, and any other change is refused.
 func MayApprove(by access.Actor, employee string, m board.Member, selfApproval bool) bool {
-	return by.Reaches(auth.DecideRequest, employee, m) && (selfApproval || !by.Is(employee))
+	return by.Reaches(rights.DecideRequest, employee, m) && (selfApproval || !by.Is(employee))
 }
 
 // member returns the team and the sites through which a manager may reach an employee.
@@ -47,8 +47,8 @@ func (d *decision) selfApproval() bool { return d.stored.settingsOn(d.today).Sel
 // without an owner only the effect of changes to the rota is checked, because the roster of such a company is commonly
 // kept by its only manager.
 func (d *decision) ownPay() (subjects []string, err error) {
-	plansShifts := d.action == auth.MakeCorrection
-	editsRoster := d.action == auth.WriteRoster && d.hasOwner()
+	plansShifts := d.action == rights.MakeCorrection
+	editsRoster := d.action == rights.WriteRoster && d.hasOwner()
 	if (!plansShifts && !editsRoster) || (d.By.IsKey() && d.selfApproval()) {
 		return nil, nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
@@ -19,7 +20,7 @@ import (
 // Comparing her stored days is not enough, because a rule or a shift also sets the rate of the hours that she has yet to
 // work. So the events name everything that applies to her, and say if a rise is already certain.
 func (d *decision) listOwnPay() error {
-	if d.By.Reach(auth.MakeCorrection) == auth.None && d.By.Reach(auth.WriteRoster) == auth.None {
+	if d.By.Reach(rights.MakeCorrection) == auth.None && d.By.Reach(rights.WriteRoster) == auth.None {
 		return nil // whatever an employee asks for is decided by someone else
 	}
 	for _, id := range d.selves() {

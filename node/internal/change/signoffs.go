@@ -2,7 +2,7 @@ package change
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
@@ -49,7 +49,7 @@ func (p RunPeople) needs() (Needs, error) {
 // because a company may also pay the hours of ids that it has not listed.
 func (p RunPeople) check(d *decision) error {
 	for _, id := range p.Employees {
-		if !d.By.Reaches(auth.DecideRequest, id, d.member(id)) {
+		if !d.By.Reaches(rights.DecideRequest, id, d.member(id)) {
 			return punch.Errorf(punch.Forbidden, "%s is not in the team %s", id, d.By.Limit().Names())
 		}
 	}

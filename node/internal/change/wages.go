@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
@@ -139,7 +140,7 @@ func (w WageOptions) decide(d *decision) error {
 		ManagersSeeCosts: *cmp.Or(w.ManagersSeeCosts, &old.ManagersSeeCosts),
 		Supplements:      *cmp.Or(w.Supplements, &old.Supplements),
 	}
-	if next.ManagersSeeCosts != old.ManagersSeeCosts && d.By.Reach(auth.AssignRoles) == auth.None {
+	if next.ManagersSeeCosts != old.ManagersSeeCosts && d.By.Reach(rights.AssignRoles) == auth.None {
 		return refuse(punch.Forbidden, "managers_see_costs", "only an owner decides whether managers see costs")
 	}
 	return set(d.next.WageOptions, wages.Document, next, false, next.Validate()).Err

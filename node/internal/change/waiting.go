@@ -1,7 +1,7 @@
 package change
 
 import (
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/punch"
@@ -36,7 +36,7 @@ func (t TimeDecision) decide(d *decision) error {
 
 func (d *decision) decideTime(decided *inbox.Decision, seen inbox.Seen) roster.Outcome {
 	switch {
-	case !d.By.Reaches(auth.DecideRequest, seen.Employee, d.member(seen.Employee)):
+	case !d.By.Reaches(rights.DecideRequest, seen.Employee, d.member(seen.Employee)):
 		return roster.Outcome{Err: inbox.Forbidden}
 	case d.stored.Days.Has(decided, seen.Key()):
 		return roster.Outcome{State: roster.Unchanged}

@@ -117,7 +117,7 @@ func EndFirstLinks(ctx context.Context, db *crdb.DB, by access.Actor, company st
 // Invite returns a sign-in code for a person on the roster.
 func Invite(ctx context.Context, db *crdb.DB, by access.Actor, company, id string, valid time.Duration) (string, error) {
 	now := punch.Microseconds(time.Now())
-	list, err := db.InviteAs(ctx, by, access.Invite{
+	list, err := db.Invite(ctx, by, access.Invite{
 		Company: company, Employees: []string{id}, CodeEnds: now.Add(valid), Ends: now.Add(enrol.DefaultSession),
 	})
 	if err != nil {

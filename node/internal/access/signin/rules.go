@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -31,7 +32,7 @@ func (p Policy) check() error {
 
 // CheckPolicyChange returns an error unless the caller may require the identity provider, or stop requiring it.
 func (by Caller) CheckPolicyChange(next Policy) error {
-	if err := by.Need(auth.AssignRoles); err != nil {
+	if err := by.Need(rights.AssignRoles); err != nil {
 		return err
 	}
 	if next.RequireProvider && by.Token != "" {

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	changes "github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/notify"
@@ -115,12 +116,12 @@ func (g *accessGame) invitation(t turn) access.Invite {
 }
 
 func (g *accessGame) invite(t turn) bool {
-	made, err := g.db.InviteAs(g.T.Context(), t.Actor, g.invitation(t))
+	made, err := g.db.Invite(g.T.Context(), t.Actor, g.invitation(t))
 	return g.allowed(err) && g.hold(secret{holder: t.beneficiary(), subject: t.target, code: made[0].Code})
 }
 
 func (g *accessGame) enrolManager(t turn) bool {
-	if t.Governs() || t.Need(auth.MakeCode) != nil || t.Sponsor != "" {
+	if t.Governs() || t.Need(rights.MakeCode) != nil || t.Sponsor != "" {
 		return false
 	}
 	code := enrol.NewCode()
@@ -138,7 +139,7 @@ func (g *accessGame) reader(employee string) string {
 // inviteByMail also does the work of the mail sender, which gives the invitation its code.
 func (g *accessGame) inviteByMail(t turn) bool {
 	now := g.Now.Truncate(time.Second).Add(time.Duration(len(g.log)) * time.Hour) // an address gets one invitation in ten minutes
-	invited, err := g.db.InviteByMailAs(g.T.Context(), t.Actor, home, g.invitation(t), now)
+	invited, err := g.db.InviteByMail(g.T.Context(), t.Actor, home, g.invitation(t), now)
 	if !g.allowed(err) || len(invited.Queued) == 0 {
 		return false
 	}
@@ -217,7 +218,7 @@ func (g *accessGame) signOut(t turn) bool {
 	if t.ManagesSome() {
 		roles = roles[:1]
 	}
-	_, err := g.db.RevokeAs(g.T.Context(), t.Actor, g.Company, access.SignOut{Subject: t.target, Roles: roles})
+	_, err := g.db.Revoke(g.T.Context(), t.Actor, g.Company, access.SignOut{Subject: t.target, Roles: roles})
 	if g.allowed(err) {
 		g.kill(t.target)
 	}
@@ -236,7 +237,7 @@ func (g *accessGame) use(s *secret) {
 	code, _ := enrol.CodeDigest(s.code)
 	token, _ := enrol.TokenDigest(enrol.NewToken())
 	s.code = ""
-	if _, err := g.node.BeginSession(g.T.Context(), code, token); g.allowed(err) {
+	if _, err := g.node.BeginSession(g.T.Context(), code, token, ""); g.allowed(err) {
 		s.token = token
 	}
 }

@@ -54,7 +54,8 @@ func signStandard(secret string, signed []byte) string {
 	return "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil))
 }
 
-// Sign is feed.Sign.
+// Sign returns the signature of a body at a time: t=SECONDS,v1=HEX of the HMAC-SHA256 over "SECONDS.BODY". The time is
+// signed too, so a receiver can refuse a delivery that a third party repeats later.
 func Sign(secret string, at time.Time, body []byte) string {
 	seconds := strconv.FormatInt(at.Unix(), 10)
 	mac := hmac.New(sha256.New, []byte(secret))

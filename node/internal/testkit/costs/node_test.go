@@ -24,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
 	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
@@ -146,7 +147,7 @@ func (n *node) startFolder(t *testing.T) {
 	var err error
 	n.folder, err = timesheet.New(timesheet.DefaultConfig("visitor", "elsewhere"), timesheet.Deps{
 		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.cluster.Snapshot, Homes: homes,
-		Level: admission.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
+		Level: opengate.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
 	})
 	check(t, err)

@@ -11,7 +11,6 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/dispatch"
@@ -20,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change/history"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -30,7 +30,7 @@ func Deps() httpapi.Deps {
 	never := func() bool { return false }
 	return httpapi.Deps{
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Contacts: idle{}, Pages: idle{},
-		Gate: admission.Open{}, Levels: admission.Open{}, Cluster: new(region.Cluster),
+		Gate: opengate.Open{}, Levels: opengate.Open{}, Cluster: new(region.Cluster),
 		Corrected:   func(region.Name, string, *correction.Entry) {},
 		ResendSince: func() string { return "" },
 		CallerLeft:  func(context.Context) bool { return false },
@@ -68,9 +68,8 @@ func (idle) CheckPunch(auth.Identity, punch.Request, time.Time) error           
 func (idle) CheckToken(auth.Identity, string) error                                { return nil }
 func (idle) Team(context.Context, auth.Identity) (string, error)                   { return "", nil }
 func (idle) Changed(string)                                                        {}
-func (idle) Heard(string, string, time.Time)                                       {}
-func (idle) HeardFrom(board.Actor, string, string, time.Time)                      {}
-func (idle) ReportFrom(board.Actor, string, string, punch.Waiting, time.Time)      {}
+func (idle) Heard(board.Actor, string, string, time.Time)                          {}
+func (idle) Report(board.Actor, string, string, punch.Waiting, time.Time)          {}
 func (idle) Ignored()                                                              {}
 func (idle) Serve(http.ResponseWriter, *http.Request) int                          { return 0 }
 func (idle) Version() string                                                       { return "test" }
