@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/dns"
 )
@@ -28,7 +29,7 @@ func (n *Node) startDNS(ctx context.Context) error {
 	server, err := dns.New(cfg, dns.Deps{
 		Cluster: n.cluster, Log: n.log, Meter: n.telemetry.MeterProvider,
 		Share:   n.evacuatedPercent,
-		Regions: n.regions.all, Evacuated: n.evacuated, Stuck: func() []region.Name { return stuckHomes(n.dispatch) }, Suspects: n.dispatch.OpenBreakers,
+		Regions: n.regions.All, Evacuated: n.evacuated, Stuck: func() []region.Name { return status.StuckHomes(n.dispatch) }, Suspects: n.dispatch.OpenBreakers,
 	})
 	if err != nil {
 		return err

@@ -74,5 +74,5 @@ func (n *Node) workHomes() []region.Name {
 	if !n.placement.Works() {
 		return nil
 	}
-	return n.regions.all()
+	return n.regions.All()
 }

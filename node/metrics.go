@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
@@ -70,7 +71,7 @@ func observeHealth(meter metric.Meter, monitor *health.Monitor, watcher *health.
 // observeRegions reports metrics for every region of the database. It includes regions without nodes, because a missing
 // time series raises no alert.
 func observeRegions(
-	meter metric.Meter, cluster *region.Cluster, regions *knownRegions, isEvacuated func(region.Name) bool,
+	meter metric.Meter, cluster *region.Cluster, regions *routing.Regions, isEvacuated func(region.Name) bool,
 	evacuatedPercent func(region.Name) uint8,
 ) error {
 	nodes, err1 := meter.Int64ObservableGauge("punchclock.region.nodes", metric.WithUnit("{node}"),
@@ -84,7 +85,7 @@ func observeRegions(
 	}
 	_, err := meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		view := cluster.Snapshot()
-		for _, name := range regions.all() {
+		for _, name := range regions.All() {
 			in := attribute.String("region", string(name))
 			count := map[region.State]int64{region.Warming: 0, region.Ready: 0, region.Draining: 0}
 			for _, m := range view.In(name) {

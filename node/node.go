@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
@@ -30,6 +29,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/listener"
@@ -84,7 +84,7 @@ type Node struct {
 	telemetry *tracing.Telemetry
 	certs     certificates
 	db        *crdb.DB
-	regions   *knownRegions
+	regions   *routing.Regions
 	proximity *dbconn.Proximity // nil on CockroachDB
 	placement *routing.Placement
 	directory *region.Directory
@@ -102,13 +102,13 @@ type Node struct {
 	forwarder *forward.Forwarder // nil with --alone
 	sources   *sources.Tracker
 	feed      *feed.Feed
-	reporter  reporter
+	reporter  status.Reporter
 	console   *console.Console
 	figures   func() (*peerpb.FiguresResponse, error) // this node's metrics for the console
 	api       *httpapi.API
 
-	replication atomic.Pointer[adminapi.Replication] // nil on CockroachDB, and while the state is unknown
-	mail        atomic.Pointer[notify.Sender]        // nil without --mail-server
+	replication status.ReplicationWatch
+	mail        atomic.Pointer[notify.Sender] // nil without --mail-server
 
 	publicAddr string // the address that the public listener is bound to
 }

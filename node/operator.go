@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -21,7 +22,7 @@ type operators struct {
 	verifier *auth.Verifier
 	links    *auth.Verifier // nil without --ops-links-file
 	controls *controls.Controls
-	regions  *knownRegions
+	regions  *routing.Regions
 	log      *slog.Logger
 }
 
@@ -54,7 +55,7 @@ func (o *operators) set(ctx context.Context, s region.Switch, gossipOnly bool) (
 	list := []region.Switch{s}
 	if s.Region == "" {
 		list = nil
-		for _, s.Region = range o.regions.all() {
+		for _, s.Region = range o.regions.All() {
 			list = append(list, s)
 		}
 	}

@@ -43,7 +43,7 @@ func (n *Node) warmUp(ctx context.Context) error {
 	var parts sync.WaitGroup
 	parts.Go(func() {
 		homes := make([]string, 0, 8)
-		for _, home := range n.regions.all() {
+		for _, home := range n.regions.All() {
 			homes = append(homes, string(home))
 		}
 		if err := n.db.Warm(first, homes); err != nil {

@@ -27,6 +27,8 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/routing"
+	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"
@@ -86,9 +88,9 @@ func (n *Node) startOps(ctx context.Context) error {
 	}
 	// The parts that answer an operator start later. n.operators refuses every token until the node has started.
 	n.operators = operators{monitor: n.monitor, log: n.log}
-	n.figures = lately(func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(n.telemetry.Metrics) })
+	n.figures = status.Lately(func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(n.telemetry.Metrics) })
 	n.console, err = console.New(console.DefaultConfig(), console.Deps{
-		Node: n.self.Node, Status: n.reporter.view, Members: n.members, Own: n.figures, Companies: n.reporter.storedCompanies, Log: n.log,
+		Node: n.self.Node, Status: n.reporter.View, Members: n.members, Own: n.figures, Companies: n.reporter.StoredCompanies, Log: n.log,
 		Ask: func(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
 			return n.peers.Figures(ctx, region, addr)
 		},
@@ -99,8 +101,8 @@ func (n *Node) startOps(ctx context.Context) error {
 	handler, err := adminapi.New(adminapi.Config{
 		Node: n.self.Node, Region: string(n.self.Region), Version: Version,
 	}, adminapi.Deps{
-		NotReady: n.monitor.NotReady, Metrics: n.telemetry.MetricsHandler, Operator: n.operators.check, Status: n.reporter.status,
-		Set: n.operators.set, StoreDrill: n.reporter.storeDrill, Keyrings: n.reporter.keyrings,
+		NotReady: n.monitor.NotReady, Metrics: n.telemetry.MetricsHandler, Operator: n.operators.check, Status: n.reporter.Status,
+		Set: n.operators.set, StoreDrill: n.reporter.StoreDrill, Keyrings: n.reporter.Keyrings,
 		Pages: pages, Events: n.console, Log: n.log, Clock: n.clock,
 	})
 	if err != nil {
@@ -160,15 +162,15 @@ func (n *Node) openHealth() (err error) {
 }
 
 func (n *Node) startRegions(ctx context.Context) error {
-	n.regions = &knownRegions{read: n.db.Regions, log: n.log}
-	known, err := n.regions.refresh(ctx)
+	n.regions = routing.NewRegions(n.db.Regions, n.log)
+	known, err := n.regions.Refresh(ctx)
 	if err == nil && !slices.Contains(known, n.self.Region) {
 		err = fmt.Errorf("--region: the database has no region %s, its regions are %v", n.self.Region, known)
 	}
 	if err != nil {
 		return err
 	}
-	n.closer.goUntilClosed(ctx, "list of regions", n.regions.keepFresh)
+	n.closer.goUntilClosed(ctx, "list of regions", n.regions.KeepFresh)
 	return nil
 }
 
@@ -262,7 +264,7 @@ func (n *Node) startDispatch(context.Context) (err error) {
 		Directory: n.directory, Router: n.placement, Keeps: n.placement.KeepsPunch, Store: n.db,
 		Peers: n.peers, Rates: rates, Present: n.present,
 		OpenLocal: func(ctx context.Context, home region.Name) (dispatch.Batcher, error) {
-			if err := n.regions.check(ctx, home); err != nil {
+			if err := n.regions.Check(ctx, home); err != nil {
 				return nil, err
 			}
 			return n.openBatcher(local, home, n.db.Writer(string(home)), n.observer())
@@ -355,12 +357,12 @@ func (n *Node) startGossip(ctx context.Context) error {
 }
 
 func (n *Node) startControls(ctx context.Context) error {
-	n.reporter = reporter{
-		self: n.self, cluster: n.cluster, switches: &n.switches, regions: n.regions, gate: n.gate, dispatch: n.dispatch,
-		gossip: n.gossip, db: n.db, folder: n.folder, staffed: new(staffedRegions), replication: n.replication.Load,
-		log: n.log, clock: n.clock, tempo: n.tempo, refolds: &refoldReport{window: n.cfg.RollbackWindow, mixed: n.besideAnotherRelease},
+	n.reporter.Deps = status.Deps{
+		Self: n.self, Cluster: n.cluster, Switches: &n.switches, Regions: n.regions, Gate: n.gate, Dispatch: n.dispatch,
+		Gossip: n.gossip, DB: n.db, Folder: n.folder, Replication: &n.replication,
+		RollbackWindow: n.cfg.RollbackWindow, Mixed: n.besideAnotherRelease, Log: n.log, Clock: n.clock, Tempo: n.tempo,
 	}
-	n.closer.goUntilClosed(ctx, "regions with nodes", func(ctx context.Context) { n.reporter.staffed.watch(ctx, n.cluster) })
+	n.closer.goUntilClosed(ctx, "regions with nodes", n.reporter.WatchRegions)
 
 	n.operators.verifier = n.verifier
 	n.operators.controls = n.controls
@@ -376,6 +378,20 @@ func (n *Node) startControls(ctx context.Context) error {
 		return nil
 	})
 	return errors.Join(n.startUpkeepWatch(ctx), n.controls.Start(ctx))
+}
+
+// startUpkeepWatch keeps the state of PostgreSQL's backups and disk for the status and the metrics.
+func (n *Node) startUpkeepWatch(ctx context.Context) error {
+	if n.db.Engine != crdb.PostgreSQL {
+		return nil
+	}
+	n.closer.goUntilClosed(ctx, "backups and disk", n.reporter.WatchUpkeep)
+	return n.reporter.ObserveUpkeep(n.meter())
+}
+
+func (n *Node) startReplicationWatch(ctx context.Context) error {
+	n.closer.goUntilClosed(ctx, "replication watch", func(ctx context.Context) { n.replication.Run(ctx, n.db, n.log) })
+	return n.replication.Observe(n.meter())
 }
 
 func (n *Node) startWatcher(ctx context.Context) error {
@@ -408,7 +424,7 @@ func (n *Node) startLeavers(ctx context.Context, reads dispatch.Reads) *leavers.
 		})
 		return limits, err
 	}, n.directory.Known, n.tempo)
-	n.closer.goUntilClosed(ctx, "changes of rosters", func(ctx context.Context) { guard.Watch(ctx, n.db, n.regions.all) })
+	n.closer.goUntilClosed(ctx, "changes of rosters", func(ctx context.Context) { guard.Watch(ctx, n.db, n.regions.All) })
 	n.closer.goUntilClosed(ctx, "leavers", guard.Run)
 	return guard
 }
@@ -485,7 +501,7 @@ func issuer(cfg *config.Node) *web.Issuer {
 func (n *Node) load() region.Load {
 	load := n.dispatch.Load()
 	load.DatabaseAway = n.watcher.DatabaseAway()
-	load.HomeStuck = slices.Contains(stuckHomes(n.dispatch), n.self.Region)
+	load.HomeStuck = slices.Contains(status.StuckHomes(n.dispatch), n.self.Region)
 	load.Refuses = n.gate.State().Limit > 0
 	// The level is only recomputed when it is read, so this call also keeps it current on a node that gets no requests.
 	load.Level = n.levels.Level()

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/status"
 )
 
 // doctorCommand is `punchclock doctor`. It takes the settings of `punchclock node`.
@@ -39,10 +40,10 @@ func (c *doctorCommand) Validate() error {
 
 // Run implements the command.
 func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
-	var found []node.Finding
+	var found []status.Finding
 	switch {
 	case c.TestMail != "":
-		found = []node.Finding{c.sendTestMail(ctx)}
+		found = []status.Finding{c.sendTestMail(ctx)}
 	case c.Statements:
 		found = (&database{DB: c.Node.DB, Insecure: c.Node.Insecure}).examineStatements(ctx)
 	default:
@@ -73,16 +74,16 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	return left
 }
 
-func (c *doctorCommand) sendTestMail(ctx context.Context) node.Finding {
+func (c *doctorCommand) sendTestMail(ctx context.Context) status.Finding {
 	if c.Node.Mail.Server == "" {
-		return node.Finding{Subject: "e-mail", Wrong: "set --mail-server and --mail-from"}
+		return status.Finding{Subject: "e-mail", Wrong: "set --mail-server and --mail-from"}
 	}
 	server, err := notify.SMTPFromConfig(&c.Node.Mail, c.Node.Public.URL)
 	if err == nil {
 		err = server.Send(ctx, notify.Message{To: c.TestMail, Subject: "Punchclock test message", Body: "Your mail settings work.\n"})
 	}
 	if err != nil {
-		return node.Finding{Subject: "e-mail", Wrong: err.Error() + "\ncheck --mail-server, --mail-tls and the login: see docs/operations/email.md"}
+		return status.Finding{Subject: "e-mail", Wrong: err.Error() + "\ncheck --mail-server, --mail-tls and the login: see docs/operations/email.md"}
 	}
-	return node.Finding{Subject: "e-mail", Note: server.Addr + " took a message for " + c.TestMail + "; check that it arrives"}
+	return status.Finding{Subject: "e-mail", Note: server.Addr + " took a message for " + c.TestMail + "; check that it arrives"}
 }

@@ -13,13 +13,13 @@ import (
 	"math"
 	"time"
 
-	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/status"
 )
 
 // examinePublicKey says what an RSA key costs the public API, and finds nothing for any other key. Nearly every visit begins
 // with a handshake, in which the node signs once. The finding is only a note, because such a node works.
-func examinePublicKey(public *config.Public) []node.Finding {
+func examinePublicKey(public *config.Public) []status.Finding {
 	if public.CertFile == "" {
 		return nil
 	}
@@ -33,9 +33,9 @@ func examinePublicKey(public *config.Public) []node.Finding {
 	}
 	note, err := compareWithECDSA(key)
 	if err != nil {
-		return []node.Finding{{Subject: "certificate key", Wrong: fmt.Sprintf("sign with the key in %s: %v", public.KeyFile, err)}}
+		return []status.Finding{{Subject: "certificate key", Wrong: fmt.Sprintf("sign with the key in %s: %v", public.KeyFile, err)}}
 	}
-	return []node.Finding{{Subject: "certificate key", Note: note}}
+	return []status.Finding{{Subject: "certificate key", Note: note}}
 }
 
 // compareWithECDSA measures on this machine, because the cost depends on the processor and on the size of the key.

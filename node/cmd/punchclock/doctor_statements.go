@@ -7,24 +7,24 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/statements"
 )
 
 // examineStatements returns a finding for each statement that the database cannot plan, and a summary.
-func (d *database) examineStatements(ctx context.Context) (found []node.Finding) {
+func (d *database) examineStatements(ctx context.Context) (found []status.Finding) {
 	results, err := d.explainStatements(ctx)
 	skipped := 0
 	for _, r := range results {
 		if r.Skipped {
 			skipped++
 		} else if r.Err != nil {
-			found = append(found, node.Finding{Subject: "statement", Wrong: r.Err.Error() + "\n" + r.SQL})
+			found = append(found, status.Finding{Subject: "statement", Wrong: r.Err.Error() + "\n" + r.SQL})
 		}
 	}
-	summary := node.Finding{Subject: "statements"}
+	summary := status.Finding{Subject: "statements"}
 	switch {
 	case err != nil:
 		summary.Wrong = err.Error()

@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/status"
 )
 
 // zoneTableFlag is --zone-table. Every command has it, because many of them calculate days or read local times.
@@ -24,9 +24,9 @@ func (folder zoneTableFlag) use() error {
 
 // examineZoneTable says whether the host has a newer table. That is only a note, because few updates concern any one
 // deployment, and `doctor` is used to decide whether a node may start.
-func examineZoneTable(hostFolder string) node.Finding {
+func examineZoneTable(hostFolder string) status.Finding {
 	current := zonetable.Current().Version
-	finding := node.Finding{Subject: "time zones", Note: current}
+	finding := status.Finding{Subject: "time zones", Note: current}
 	if host, err := zonetable.VersionIn(hostFolder); err == nil && host > current {
 		finding.Note += fmt.Sprintf(", but this host has the newer table %s: set --zone-table=%s, see docs/operations/time-zones.md", host, hostFolder)
 	}

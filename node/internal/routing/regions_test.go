@@ -1,4 +1,4 @@
-package node
+package routing
 
 import (
 	"context"
@@ -38,17 +38,17 @@ func (l *labels) set(err error, list ...string) {
 func TestAnUnknownRegionIsLookedUpAtMostOnceASecond(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := &labels{list: []string{"us-east"}}
-		k := &knownRegions{read: db.read, log: slog.New(slog.DiscardHandler)}
-		if _, err := k.refresh(t.Context()); err != nil {
+		k := NewRegions(db.read, slog.New(slog.DiscardHandler))
+		if _, err := k.Refresh(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		for range 100 {
-			if err := k.check(t.Context(), "us-east"); err != nil {
+			if err := k.Check(t.Context(), "us-east"); err != nil {
 				t.Fatal(err)
 			}
 		}
 		for range 100 {
-			if err := k.check(t.Context(), "eu-west"); punch.CodeOf(err) != punch.NotHome {
+			if err := k.Check(t.Context(), "eu-west"); punch.CodeOf(err) != punch.NotHome {
 				t.Fatalf("an unknown region: %v, want NotHome", err)
 			}
 		}
@@ -57,15 +57,15 @@ func TestAnUnknownRegionIsLookedUpAtMostOnceASecond(t *testing.T) {
 		}
 		db.set(nil, "us-east", "eu-west")
 		time.Sleep(regionsAskAgain + time.Millisecond)
-		if err := k.check(t.Context(), "eu-west"); err != nil {
+		if err := k.Check(t.Context(), "eu-west"); err != nil {
 			t.Errorf("a region that was added: %v", err)
 		}
 		db.set(errors.New("connection refused"))
 		time.Sleep(regionsAskAgain + time.Millisecond)
-		if err := k.check(t.Context(), "ap-south"); err == nil || punch.CodeOf(err) == punch.NotHome {
+		if err := k.Check(t.Context(), "ap-south"); err == nil || punch.CodeOf(err) == punch.NotHome {
 			t.Errorf("a database that refuses: %v, want no NotHome", err)
 		}
-		if err := k.check(t.Context(), "eu-west"); err != nil {
+		if err := k.Check(t.Context(), "eu-west"); err != nil {
 			t.Errorf("a known region needs no database: %v", err)
 		}
 	})
@@ -76,17 +76,17 @@ func TestAnUnknownRegionIsLookedUpAtMostOnceASecond(t *testing.T) {
 func TestThePunchesOfAKnownRegionDoNotDelayTheList(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := &labels{list: []string{"us-east"}}
-		k := &knownRegions{read: db.read, log: slog.New(slog.DiscardHandler)}
-		if _, err := k.refresh(t.Context()); err != nil {
+		k := NewRegions(db.read, slog.New(slog.DiscardHandler))
+		if _, err := k.Refresh(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		var loop sync.WaitGroup
-		loop.Go(func() { k.keepFresh(ctx) })
+		loop.Go(func() { k.KeepFresh(ctx) })
 		db.set(errors.New("connection refused"))
 		pass := func(d time.Duration) {
 			for end := time.Now().Add(d); time.Now().Before(end); time.Sleep(2 * regionsAskAgain) {
-				if err := k.check(t.Context(), "us-east"); err != nil {
+				if err := k.Check(t.Context(), "us-east"); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -95,7 +95,7 @@ func TestThePunchesOfAKnownRegionDoNotDelayTheList(t *testing.T) {
 		pass(regionsMaxAge + regionsRetry)
 		db.set(nil, "us-east", "eu-west")
 		pass(regionsRetry)
-		if got := k.all(); !slices.Equal(got, []region.Name{"us-east", "eu-west"}) {
+		if got := k.All(); !slices.Equal(got, []region.Name{"us-east", "eu-west"}) {
 			t.Errorf("the list is %v", got)
 		}
 		cancel()

@@ -1,4 +1,4 @@
-package node
+package status
 
 import (
 	"context"
@@ -15,8 +15,8 @@ import (
 // figuresFor is how long this node's figures are cached. Consoles on several other nodes may poll them at the same time.
 const figuresFor = 500 * time.Millisecond
 
-// lately wraps read in a cache that keeps a successful result for figuresFor.
-func lately(read func() (*peerpb.FiguresResponse, error)) func() (*peerpb.FiguresResponse, error) {
+// Lately wraps read in a cache that keeps a successful result for figuresFor.
+func Lately(read func() (*peerpb.FiguresResponse, error)) func() (*peerpb.FiguresResponse, error) {
 	var mu sync.Mutex // guards the variables below
 	var latest *peerpb.FiguresResponse
 	var at time.Time
@@ -36,8 +36,8 @@ func lately(read func() (*peerpb.FiguresResponse, error)) func() (*peerpb.Figure
 	}
 }
 
-// storedCompanies reads what the console shows from the database: companies, canaries and drills.
-func (r *reporter) storedCompanies(ctx context.Context) (console.Companies, error) {
+// StoredCompanies reads what the console shows from the database: companies, canaries and drills.
+func (r *Reporter) StoredCompanies(ctx context.Context) (console.Companies, error) {
 	var canaries map[string]time.Time
 	var looks sync.WaitGroup
 	looks.Go(func() { canaries = r.canaries(ctx) })
@@ -47,8 +47,8 @@ func (r *reporter) storedCompanies(ctx context.Context) (console.Companies, erro
 	return c, err
 }
 
-func (r *reporter) countCompanies(ctx context.Context) (c console.Companies, err error) {
-	uses, err := r.db.RegionUses(ctx)
+func (r *Reporter) countCompanies(ctx context.Context) (c console.Companies, err error) {
+	uses, err := r.DB.RegionUses(ctx)
 	if err != nil {
 		return c, err
 	}
@@ -62,19 +62,20 @@ func (r *reporter) countCompanies(ctx context.Context) (c console.Companies, err
 	return c, err
 }
 
-func (r *reporter) storeDrill(ctx context.Context, d adminapi.Drill) error {
+// StoreDrill stores the result of a drill, for the console.
+func (r *Reporter) StoreDrill(ctx context.Context, d adminapi.Drill) error {
 	result, err := json.Marshal(d)
 	if err != nil {
 		return err
 	}
-	return r.db.StoreDrill(ctx, d.Scenario, string(result))
+	return r.DB.StoreDrill(ctx, d.Scenario, string(result))
 }
 
 // drillsShown limits the drills that are read. It exceeds the number of scenarios, so that no failed drill is hidden.
 const drillsShown = 25
 
-func (r *reporter) drills(ctx context.Context) ([]adminapi.Drill, error) {
-	results, err := r.db.Drills(ctx, drillsShown)
+func (r *Reporter) drills(ctx context.Context) ([]adminapi.Drill, error) {
+	results, err := r.DB.Drills(ctx, drillsShown)
 	drills := make([]adminapi.Drill, len(results))
 	for i, result := range results {
 		err = errors.Join(err, json.Unmarshal([]byte(result), &drills[i]))
@@ -87,17 +88,17 @@ const canaryWait = 2 * time.Second
 
 // canaries returns when each home recorded the latest punch of a canary. A home is left out if it has no such punch or
 // does not respond.
-func (r *reporter) canaries(ctx context.Context) map[string]time.Time {
+func (r *Reporter) canaries(ctx context.Context) map[string]time.Time {
 	ctx, cancel := context.WithTimeout(ctx, canaryWait)
 	defer cancel()
 	var mu sync.Mutex // guards found
 	found := make(map[string]time.Time)
 	var looks sync.WaitGroup
-	for _, home := range r.regions.all() {
+	for _, home := range r.Regions.All() {
 		looks.Go(func() {
-			at, err := r.db.LatestCanary(ctx, string(home))
+			at, err := r.DB.LatestCanary(ctx, string(home))
 			if err != nil {
-				r.log.DebugContext(ctx, "the console cannot read the canary's latest punch", "home", home, "error", err)
+				r.Log.DebugContext(ctx, "the console cannot read the canary's latest punch", "home", home, "error", err)
 			}
 			if !at.IsZero() {
 				mu.Lock()

@@ -1,9 +1,10 @@
-package node
+package status
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync/atomic"
 	"time"
 
@@ -37,30 +38,30 @@ func describeReplication(r crdb.Replication) *adminapi.Replication {
 	return described
 }
 
-// startReplicationWatch polls the state of replication in the background and caches it, so that neither the status nor
-// the metrics wait for a database that hangs.
-func (n *Node) startReplicationWatch(ctx context.Context) error {
-	n.closer.goUntilClosed(ctx, "replication watch", n.watchReplication)
-	return observeReplication(n.meter(), &n.replication)
+// ReplicationWatch polls the state of replication in the background and caches it, so that neither the status nor the metrics
+// wait for a database that hangs. The zero value is ready for use.
+type ReplicationWatch struct {
+	latest atomic.Pointer[adminapi.Replication] // nil on CockroachDB, and while the state is unknown
 }
 
-func (n *Node) watchReplication(ctx context.Context) {
+// Run polls until ctx ends.
+func (w *ReplicationWatch) Run(ctx context.Context, db *crdb.DB, log *slog.Logger) {
 	var logged crdb.ReplicationState
 	for {
 		attempt, cancel := context.WithTimeout(ctx, replicationEvery)
-		r, err := n.db.Replication(attempt)
+		r, err := db.Replication(attempt)
 		cancel()
 		if ctx.Err() != nil {
 			return
 		}
 		now := describeReplication(r)
-		n.replication.Store(now)
+		w.latest.Store(now)
 		if err != nil { // the health watcher reports a database that does not answer
-			n.log.DebugContext(ctx, "the state of replication is unknown", "error", err)
+			log.DebugContext(ctx, "the state of replication is unknown", "error", err)
 		} else if r.State != logged {
 			logged = r.State
 			if now.Warning != "" {
-				n.log.WarnContext(ctx, "the database's replication needs attention", "warning", now.Warning)
+				log.WarnContext(ctx, "the database's replication needs attention", "warning", now.Warning)
 			}
 		}
 		if !routine.Sleep(ctx, replicationEvery) {
@@ -69,11 +70,12 @@ func (n *Node) watchReplication(ctx context.Context) {
 	}
 }
 
-func observeReplication(meter metric.Meter, latest *atomic.Pointer[adminapi.Replication]) error {
+// Observe registers the metric of the state.
+func (w *ReplicationWatch) Observe(meter metric.Meter) error {
 	_, err := meter.Int64ObservableGauge("punchclock.database.replication", metric.WithUnit("{state}"),
 		metric.WithDescription("1 for the state of PostgreSQL's replication: single, synchronous, asynchronous, no_standby or no_primary. All are 0 on CockroachDB, or while the state is unknown."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			now := latest.Load()
+			now := w.latest.Load()
 			for _, state := range []crdb.ReplicationState{crdb.SingleServer, crdb.Synchronous, crdb.Asynchronous, crdb.NoStandby, crdb.NoPrimary} {
 				var holds int64
 				if now != nil && now.State == string(state) {
@@ -89,9 +91,9 @@ func observeReplication(meter metric.Meter, latest *atomic.Pointer[adminapi.Repl
 	return nil
 }
 
-// examineDurability looks for settings of PostgreSQL under which an acknowledged punch can be lost, or no punch can be
+// ExamineDurability looks for settings of PostgreSQL under which an acknowledged punch can be lost, or no punch can be
 // acknowledged.
-func examineDurability(ctx context.Context, db *crdb.DB) (note string, err error) {
+func ExamineDurability(ctx context.Context, db *crdb.DB) (note string, err error) {
 	r, err := db.Replication(ctx)
 	if err != nil {
 		return "", err

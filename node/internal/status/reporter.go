@@ -1,4 +1,7 @@
-package node
+// Package status tells operators what a node knows about itself and the cluster: the report behind `punchclock status` and the
+// console, the state of replication, backups and the disk, and the checks of `punchclock doctor`. It changes nothing, except that
+// it stores the results of drills.
+package status
 
 import (
 	"context"
@@ -12,6 +15,8 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/tempo"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/node/zone"
@@ -19,37 +24,46 @@ import (
 	"github.com/punchclock/punchclock/region/gossip"
 )
 
-// reporter tells an operator what this node knows of the cluster.
-type reporter struct {
-	self        region.Member
-	cluster     *region.Cluster
-	switches    *region.Switches
-	regions     *knownRegions
-	gate        *admission.Gate
-	dispatch    *dispatch.Dispatch
-	gossip      *gossip.Gossip
-	db          *crdb.DB
-	folder      *timesheet.Folder
-	staffed     *staffedRegions
-	refolds     *refoldReport
-	overview    scanned[state.Overview]
-	replication func() *adminapi.Replication
-	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
-	log         *slog.Logger
-	clock       func() time.Time
-	tempo       tempo.Tempo
+// Deps are the parts of a node that a Reporter asks.
+type Deps struct {
+	Self        region.Member
+	Cluster     *region.Cluster
+	Switches    *region.Switches
+	Regions     *routing.Regions
+	Gate        *admission.Gate
+	Dispatch    *dispatch.Dispatch
+	Gossip      *gossip.Gossip
+	DB          *crdb.DB
+	Folder      *timesheet.Folder
+	Replication *ReplicationWatch
+	// RollbackWindow is the setting of that name, and Mixed reports whether a node of another release runs.
+	RollbackWindow time.Duration
+	Mixed          func() bool
+	Log            *slog.Logger
+	Clock          func() time.Time
+	Tempo          tempo.Tempo
 }
 
-// status is the cluster as this node sees it, with what the database says of the companies.
-func (r *reporter) status(ctx context.Context) adminapi.Status {
+// Reporter tells an operator what this node knows of the cluster. The operations listener opens before the parts in Deps
+// start, and refuses every operator until they have, so a node sets Deps after it has handed out the methods.
+type Reporter struct {
+	Deps
+	staffed  staffedRegions
+	refolds  scanned[refold.Progress]
+	overview scanned[state.Overview]
+	upkeep   atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
+}
+
+// Status is the cluster as this node sees it, with what the database says of the companies.
+func (r *Reporter) Status(ctx context.Context) adminapi.Status {
 	ctx, cancel := context.WithTimeout(ctx, companiesTimeout)
 	defer cancel()
 	// Reload the regions, because one may just have been added or removed. If the reload fails, the old list is used.
-	_, _ = r.regions.refresh(ctx)
-	s := r.view()
+	_, _ = r.Regions.Refresh(ctx)
+	s := r.View()
 	var err error
 	if s.Companies, err = r.switchedCompanies(ctx); err == nil {
-		s.RestoredAt, err = r.db.RestoredAt(ctx)
+		s.RestoredAt, err = r.DB.RestoredAt(ctx)
 	}
 	if err == nil {
 		err = r.markUnused(ctx, s.Regions)
@@ -59,27 +73,27 @@ func (r *reporter) status(ctx context.Context) adminapi.Status {
 	}
 	if err == nil {
 		var overview state.Overview
-		overview, err = r.overview.get(ctx, r.clock(), r.tempo.Poll(scannedAge), func(ctx context.Context) (state.Overview, error) {
-			return r.db.StatesOverview(ctx, false)
+		overview, err = r.overview.get(ctx, r.Clock(), r.Tempo.Poll(scannedAge), func(ctx context.Context) (state.Overview, error) {
+			return r.DB.StatesOverview(ctx, false)
 		})
 		s.Unreviewed = len(overview.Restored)
 		s.AskingToClose = len(overview.Asking)
 	}
 	if err != nil {
 		s.CompaniesUnknown = "the database did not answer"
-		r.log.WarnContext(ctx, "could not read the state of the companies", "error", err)
+		r.Log.WarnContext(ctx, "could not read the state of the companies", "error", err)
 	}
 	return s
 }
 
 // markUnused distinguishes regions that are not in use yet from regions that have lost their nodes. Counting a region's
 // companies reads all companies, so it does that only if there is a region in which no node was ever seen.
-func (r *reporter) markUnused(ctx context.Context, regions []adminapi.Region) error {
+func (r *Reporter) markUnused(ctx context.Context, regions []adminapi.Region) error {
 	neverStaffed := func(one adminapi.Region) bool { return one.Nodes == 0 && !r.staffed.has(region.Name(one.Name)) }
 	if !slices.ContainsFunc(regions, neverStaffed) {
 		return nil
 	}
-	uses, err := r.db.RegionUses(ctx)
+	uses, err := r.DB.RegionUses(ctx)
 	if err != nil {
 		return err
 	}
@@ -89,23 +103,23 @@ func (r *reporter) markUnused(ctx context.Context, regions []adminapi.Region) er
 	return nil
 }
 
-// view returns the cluster as this node sees it, without querying the database.
-func (r *reporter) view() adminapi.Status {
-	s := adminapi.Status{Node: r.self.Node, Region: string(r.self.Region), TimeZones: zone.Version(), Replication: r.replication()}
+// View returns the cluster as this node sees it, without querying the database.
+func (r *Reporter) View() adminapi.Status {
+	s := adminapi.Status{Node: r.Self.Node, Region: string(r.Self.Region), TimeZones: zone.Version(), Replication: r.Replication.latest.Load()}
 	s.Upkeep = r.upkeep.Load()
-	gate := r.gate.State()
+	gate := r.Gate.State()
 	s.Admission = adminapi.Admission{
 		Limit: gate.Limit, Wait: gate.Wait, Refused: gate.RefusedShare, Largest: gate.Largest, LargestShare: gate.LargestShare,
 	}
-	for _, b := range r.dispatch.Batchers() {
+	for _, b := range r.Dispatch.Batchers() {
 		s.Homes = append(s.Homes, adminapi.Home{Region: string(b.Home), Way: b.Kind, Waiting: b.Waiting, CircuitOpen: b.Open})
 	}
-	for _, f := range r.folder.Failures() {
+	for _, f := range r.Folder.Failures() {
 		s.FoldFailures = append(s.FoldFailures, adminapi.FoldFailure{Home: string(f.Home), Since: f.Since.UTC(), Cause: f.Cause})
 	}
-	view := r.cluster.Snapshot()
+	view := r.Cluster.Snapshot()
 	names := view.Regions()
-	for _, name := range r.regions.all() {
+	for _, name := range r.Regions.All() {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -114,7 +128,7 @@ func (r *reporter) view() adminapi.Status {
 	for _, name := range names {
 		s.Regions = append(s.Regions, r.regionStatus(name, view.In(name)))
 	}
-	open := r.dispatch.OpenBreakers()
+	open := r.Dispatch.OpenBreakers()
 	for _, m := range view.Members() {
 		s.Nodes = append(s.Nodes, adminapi.Member{
 			Name: m.Node, Region: string(m.Region), State: m.State.String(), InFlight: m.Load.InFlight, Capacity: m.Load.Capacity,
@@ -135,11 +149,11 @@ const (
 
 // switchedCompanies reads the companies that an operator has suspended or limited. It reads them from the database,
 // because the node's directory is a cache that may lag behind.
-func (r *reporter) switchedCompanies(ctx context.Context) (switched []adminapi.Company, err error) {
-	list, err := r.db.SwitchedCompanies(ctx, switchedShown)
+func (r *Reporter) switchedCompanies(ctx context.Context) (switched []adminapi.Company, err error) {
+	list, err := r.DB.SwitchedCompanies(ctx, switchedShown)
 	for i := range list {
 		c := &list[i]
-		suspended := c.SuspendedAt(r.clock())
+		suspended := c.SuspendedAt(r.Clock())
 		if suspended || c.RateLimit > 0 {
 			shown := adminapi.Company{ID: c.ID, Suspended: suspended, RateLimit: c.RateLimit, By: c.SwitchedBy}
 			if suspended {
@@ -151,10 +165,10 @@ func (r *reporter) switchedCompanies(ctx context.Context) (switched []adminapi.C
 	return switched, err
 }
 
-func (r *reporter) regionStatus(name region.Name, members []region.Member) adminapi.Region {
+func (r *Reporter) regionStatus(name region.Name, members []region.Member) adminapi.Region {
 	out := adminapi.Region{Name: string(name), Nodes: len(members)}
-	now := r.clock()
-	e := r.switches.Get(region.Evacuation, name)
+	now := r.Clock()
+	e := r.Switches.Get(region.Evacuation, name)
 	out.Version = e.Version
 	out.Evacuated = e.LevelAt(now) > 0
 	out.Share = e.ShareAt(now)
@@ -162,7 +176,7 @@ func (r *reporter) regionStatus(name region.Name, members []region.Member) admin
 	if (out.Evacuated || out.Share > 0) && !e.Until.IsZero() {
 		out.Until = &e.Until
 	}
-	d := r.switches.Get(region.Degradation, name)
+	d := r.Switches.Get(region.Degradation, name)
 	if out.Level = d.LevelAt(now); out.Level > 0 && !d.Until.IsZero() {
 		out.LevelUntil = &d.Until
 	}
@@ -174,8 +188,8 @@ func (r *reporter) regionStatus(name region.Name, members []region.Member) admin
 	return out
 }
 
-// stuckHomes returns the homes to which this node cannot commit.
-func stuckHomes(d *dispatch.Dispatch) (homes []region.Name) {
+// StuckHomes returns the homes to which this node cannot commit.
+func StuckHomes(d *dispatch.Dispatch) (homes []region.Name) {
 	for _, b := range d.Batchers() {
 		if b.Kind == "database" && b.Open {
 			homes = append(homes, b.Home)
@@ -184,10 +198,10 @@ func stuckHomes(d *dispatch.Dispatch) (homes []region.Name) {
 	return homes
 }
 
-// keyrings returns the fingerprints of every node's keys, as far as this node knows them.
-func (r *reporter) keyrings() adminapi.Keyrings {
-	list := adminapi.Keyrings{Node: r.self.Node, Nodes: []adminapi.Keyring{}}
-	for _, k := range r.gossip.Keyrings() {
+// Keyrings returns the fingerprints of every node's keys, as far as this node knows them.
+func (r *Reporter) Keyrings() adminapi.Keyrings {
+	list := adminapi.Keyrings{Node: r.Self.Node, Nodes: []adminapi.Keyring{}}
+	for _, k := range r.Gossip.Keyrings() {
 		of := adminapi.Keyring{Node: k.Node, Region: string(k.Region), Known: k.Known, Keys: []string{}}
 		for _, f := range k.Keys {
 			of.Keys = append(of.Keys, f.String())

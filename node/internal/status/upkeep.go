@@ -1,4 +1,4 @@
-package node
+package status
 
 import (
 	"context"
@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -33,28 +32,19 @@ const (
 	debianClusters = "/etc/postgresql"
 )
 
-// startUpkeepWatch keeps the state of PostgreSQL's backups and disk for the status and the metrics.
-func (n *Node) startUpkeepWatch(ctx context.Context) error {
-	if n.db.Engine != crdb.PostgreSQL {
-		return nil
-	}
-	n.closer.goUntilClosed(ctx, "backups and disk", n.watchUpkeep)
-	return observeUpkeep(n.meter(), &n.reporter.upkeep)
-}
-
-// watchUpkeep polls the state of backups and the disk until ctx ends. While the database is unreachable it keeps
+// WatchUpkeep polls the state of backups and the disk until ctx ends. While the database is unreachable it keeps
 // measuring the disk that the last successful query named, because a full disk may be the cause of the outage.
-func (n *Node) watchUpkeep(ctx context.Context) {
+func (r *Reporter) WatchUpkeep(ctx context.Context) {
 	var last crdb.Upkeep
 	for {
-		attempt, cancel := context.WithTimeout(ctx, examineTimeout)
-		if now, err := n.db.Upkeep(attempt); err == nil {
+		attempt, cancel := context.WithTimeout(ctx, ExamineTimeout)
+		if now, err := r.DB.Upkeep(attempt); err == nil {
 			last = now
 		} else { // the health watcher reports a database that does not answer
-			n.log.DebugContext(ctx, "the time of the last backup is unknown", "error", err)
+			r.Log.DebugContext(ctx, "the time of the last backup is unknown", "error", err)
 		}
 		cancel()
-		n.reporter.upkeep.Store(describeUpkeep(last, n.clock()))
+		r.upkeep.Store(describeUpkeep(last, r.Clock()))
 		if !routine.Sleep(ctx, upkeepEvery) {
 			return
 		}
@@ -116,7 +106,8 @@ func describeDisk(free, used float64) *adminapi.Disk {
 	return d
 }
 
-func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) error {
+// ObserveUpkeep registers the metrics of backups and the disk.
+func (r *Reporter) ObserveUpkeep(meter metric.Meter) error {
 	lastBackup, err1 := meter.Int64ObservableGauge("punchclock.backup.last_success", metric.WithUnit("s"),
 		metric.WithDescription("Unix time of PostgreSQL's last good backup, by place: local or copy (0: never)."))
 	disk, err2 := meter.Float64ObservableGauge("punchclock.database.disk.free", metric.WithUnit("1"),
@@ -125,7 +116,7 @@ func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) 
 		return fmt.Errorf("node metrics: %w", err)
 	}
 	_, err := meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
-		u := latest.Load()
+		u := r.upkeep.Load()
 		if u == nil {
 			return nil
 		}
@@ -142,10 +133,10 @@ func observeUpkeep(meter metric.Meter, latest *atomic.Pointer[adminapi.Upkeep]) 
 	return err
 }
 
-// examineUpkeep reports PostgreSQL's backups and disk. It is not an error if no backup is recorded, because the
+// ExamineUpkeep reports PostgreSQL's backups and disk. It is not an error if no backup is recorded, because the
 // installation may be new or may make backups in its own way.
-func examineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Finding) {
-	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
+func ExamineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Finding) {
+	ctx, cancel := context.WithTimeout(ctx, ExamineTimeout)
 	defer cancel()
 	recorded, err := db.Upkeep(ctx)
 	if err != nil {
@@ -170,9 +161,9 @@ func examineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Fin
 	return append(found, disk)
 }
 
-// examineBloat reports the tables of PostgreSQL that hold much more than their rows.
-func examineBloat(ctx context.Context, db *crdb.DB) Finding {
-	ctx, cancel := context.WithTimeout(ctx, examineTimeout)
+// ExamineBloat reports the tables of PostgreSQL that hold much more than their rows.
+func ExamineBloat(ctx context.Context, db *crdb.DB) Finding {
+	ctx, cancel := context.WithTimeout(ctx, ExamineTimeout)
 	defer cancel()
 	statistics, err := db.TableStatistics(ctx)
 	if err != nil {

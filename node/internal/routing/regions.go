@@ -1,4 +1,4 @@
-package node
+package routing
 
 import (
 	"context"
@@ -21,9 +21,9 @@ const (
 	regionsAskAgain = time.Second
 )
 
-// knownRegions caches the list of the database's regions. keepFresh reloads the list after regionsMaxAge, and check
+// Regions caches the list of the database's regions. KeepFresh reloads the list after regionsMaxAge, and check
 // reloads it early when a punch names an unknown region. While the database is unreachable, the old list stays in use.
-type knownRegions struct {
+type Regions struct {
 	read func(ctx context.Context) ([]string, error)
 	log  *slog.Logger
 
@@ -33,10 +33,15 @@ type knownRegions struct {
 	asked  time.Time // when an unknown region last made the node read it
 }
 
-// check returns NotHome for a region that the database does not have. The region's companies have moved, and a new lookup
-// in the directory finds their home. Before it refuses, check reloads the list, at most once per regionsAskAgain, because
+// NewRegions returns an empty list, which Refresh fills by calling read.
+func NewRegions(read func(ctx context.Context) ([]string, error), log *slog.Logger) *Regions {
+	return &Regions{read: read, log: log}
+}
+
+// Check returns NotHome for a region that the database does not have. The region's companies have moved, and a new lookup
+// in the directory finds their home. Before it refuses, Check reloads the list, at most once per regionsAskAgain, because
 // the region may just have been added.
-func (k *knownRegions) check(ctx context.Context, home region.Name) error {
+func (k *Regions) Check(ctx context.Context, home region.Name) error {
 	k.mu.Lock()
 	known := slices.Contains(k.list, home)
 	due := !known && time.Since(k.asked) > regionsAskAgain
@@ -45,7 +50,7 @@ func (k *knownRegions) check(ctx context.Context, home region.Name) error {
 	}
 	k.mu.Unlock()
 	if due {
-		list, err := k.refresh(ctx)
+		list, err := k.Refresh(ctx)
 		if err != nil {
 			return err
 		}
@@ -57,15 +62,15 @@ func (k *knownRegions) check(ctx context.Context, home region.Name) error {
 	return nil
 }
 
-// all returns the regions. The caller must not change the list.
-func (k *knownRegions) all() []region.Name {
+// All returns the regions. The caller must not change the list.
+func (k *Regions) All() []region.Name {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.list
 }
 
-// refresh reads the list. It waits for the database until ctx ends.
-func (k *knownRegions) refresh(ctx context.Context) ([]region.Name, error) {
+// Refresh reads the list. It waits for the database until ctx ends.
+func (k *Regions) Refresh(ctx context.Context) ([]region.Name, error) {
 	labels, err := k.read(ctx)
 	if err != nil {
 		return nil, err
@@ -81,8 +86,8 @@ func (k *knownRegions) refresh(ctx context.Context) ([]region.Name, error) {
 	return list, nil
 }
 
-// keepFresh reads the list again whenever it has become old, until ctx ends.
-func (k *knownRegions) keepFresh(ctx context.Context) {
+// KeepFresh reads the list again whenever it has become old, until ctx ends.
+func (k *Regions) KeepFresh(ctx context.Context) {
 	tick := time.NewTicker(regionsRetry)
 	defer tick.Stop()
 	for {
@@ -98,38 +103,9 @@ func (k *knownRegions) keepFresh(ctx context.Context) {
 			continue
 		}
 		attempt, cancel := context.WithTimeout(ctx, regionsRetry)
-		if _, err := k.refresh(attempt); err != nil && ctx.Err() == nil {
+		if _, err := k.Refresh(attempt); err != nil && ctx.Err() == nil {
 			k.log.InfoContext(ctx, "the database's regions cannot be read again; the old list stays in use", "error", err)
 		}
 		cancel()
-	}
-}
-
-// staffedEvery is how often staffedRegions samples the gossip view. It is several times shorter than the time that gossip
-// needs to declare a node dead.
-const staffedEvery = time.Second
-
-// staffedRegions remembers the regions in which this node has seen a node. Gossip forgets dead nodes, so its view cannot
-// tell a lost region from a new one.
-type staffedRegions struct{ seen sync.Map }
-
-func (s *staffedRegions) has(name region.Name) bool {
-	_, found := s.seen.Load(name)
-	return found
-}
-
-// watch samples the view until ctx ends.
-func (s *staffedRegions) watch(ctx context.Context, cluster *region.Cluster) {
-	tick := time.NewTicker(staffedEvery)
-	defer tick.Stop()
-	for {
-		for _, name := range cluster.Snapshot().Regions() {
-			s.seen.Store(name, true)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
 	}
 }

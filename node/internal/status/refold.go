@@ -1,0 +1,27 @@
+package status
+
+import (
+	"context"
+	"time"
+
+	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/days/refold"
+)
+
+// refold returns what is left of the refold in all regions, or nil if nothing is.
+func (r *Reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
+	left, err := r.refolds.get(ctx, r.Clock(), r.Tempo.Poll(scannedAge), func(ctx context.Context) (refold.Progress, error) {
+		return r.DB.RefoldProgress(ctx, r.Regions.All())
+	})
+	if err != nil {
+		return nil, err
+	}
+	if left.Companies == 0 {
+		return nil, nil //nolint:nilnil // a status without the member says that nothing is left
+	}
+	shown := &adminapi.Refold{Companies: left.Companies, NotBegun: left.NotBegun, OpenDates: left.Open, WaitingDates: left.Waiting}
+	if left.Waiting > 0 && !r.Mixed() {
+		shown.WaitsUntil = left.Mixed.Add(r.RollbackWindow).UTC().Truncate(time.Second)
+	}
+	return shown, nil
+}
