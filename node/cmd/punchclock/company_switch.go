@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -31,7 +30,12 @@ type acting struct {
 
 // actor returns the operator whom --by names, or else this account. The name is not verified; the rights of the database
 // account decide what the command may do.
-func (c *acting) actor() access.Actor { return access.Operator(cmp.Or(c.By, account())) }
+func (c *acting) actor() access.Actor {
+	if c.By == "" {
+		return c.database.actor()
+	}
+	return access.Operator(c.By)
+}
 
 // actor returns this account as the operator of a command that has no --by.
 func (*database) actor() access.Actor { return access.Operator(account()) }
