@@ -58,6 +58,30 @@ linters:
           deny:
             - pkg: log$
               desc: use log/slog with the logger that is handed in
+        json:
+          files:
+            - "!$test"
+            - "!**/docs/integrating/**" # integrators copy these programs
+            - "!**/lab/**"
+            - "!**/scripts/**"
+            - "!**/apitest/requests.go"
+            # The admin API, the console's stream, stored drills and --json keep the forms of the standard library.
+            - "!**/adminapi/adminapi.go"
+            - "!**/adminapi/client.go"
+            - "!**/console/console.go"
+            - "!**/node/console.go"
+            - "!**/cmd/punchclock/print_json.go"
+            - "!**/cmd/punchclock/region_practice.go"
+            - "!**/cmd/punchclock/top.go"
+            # These read what others have written, and must accept duplicate names and names in any case.
+            - "!**/auth/keys.go"
+            - "!**/provider/exchange.go"
+            - "!**/cmd/punchclock/degrade.go"
+            # The types of the WebAuthn library are tagged for the standard library, and passkeys are stored in that form.
+            - "!**/signin/passkey.go"
+          deny:
+            - pkg: encoding/json$
+              desc: use github.com/go-json-experiment/json
         everywhere:
           deny:
             - pkg: math/rand$

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+
+	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/config"
 )
@@ -104,7 +105,7 @@ func (n *Node) askRunningNode(ctx context.Context) (running, started bool) {
 		Node    struct{ Name string }
 		Reasons []string
 	}
-	if json.NewDecoder(io.LimitReader(res.Body, 1<<16)).Decode(&answer) != nil {
+	if json.UnmarshalRead(io.LimitReader(res.Body, 1<<16), &answer, json.MatchCaseInsensitiveNames(true)) != nil {
 		return false, false
 	}
 	// Each start gives a node's name another suffix.

@@ -2,7 +2,6 @@ package auth
 
 import (
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +10,8 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 	"github.com/gofrs/flock"
 
 	"github.com/punchclock/punchclock/node/internal/atomicfile"
@@ -121,7 +122,7 @@ func (f LinkFile) change(now time.Time, do func([]jose.JSONWebKey) ([]jose.JSONW
 	}
 	today := now.UTC().Truncate(24 * time.Hour)
 	keys = without(keys, func(l Link) bool { return l.Ends.Before(today) })
-	b, err := json.Marshal(jose.JSONWebKeySet{Keys: keys})
+	b, err := json.Marshal(jose.JSONWebKeySet{Keys: keys}, jsontext.EscapeForHTML(true))
 	if err == nil && len(b) > maxKeySet {
 		err = fmt.Errorf("%s: would have more than %d bytes, and nodes read no larger key set; use an identity provider", f, maxKeySet)
 	}

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
@@ -10,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 )
@@ -115,7 +116,7 @@ func (c *Cluster) Find(ctx context.Context, place string) (found Collection, err
 
 // announce writes placesFile into each place, so that the list survives the loss of a region.
 func (c *Cluster) announce(ctx context.Context, made *Collection) error {
-	text, err := json.MarshalIndent(made, "", "  ")
+	text, err := json.Marshal(made, jsontext.WithIndent("  "), jsontext.EscapeForHTML(true))
 	if err != nil {
 		return err
 	}

@@ -1,12 +1,13 @@
 package console
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/go-json-experiment/json/jsontext"
 )
 
 // writeTimeout ends a stream whose watcher has stopped reading. A watcher that is merely slow skips some states, but
@@ -38,7 +39,7 @@ func (s *State) point() pointOf {
 type Event struct {
 	State State `json:"state"`
 	// Points are those since the last event that the watcher has seen, at most some minutes of them.
-	Points []json.RawMessage `json:"points"`
+	Points []jsontext.Value `json:"points"`
 }
 
 // ServeHTTP streams the state as server-sent events, one a second. Last-Event-ID brings the points that a watcher has

@@ -2,13 +2,13 @@ package crdb
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/routing"
@@ -134,7 +134,7 @@ func (db *DB) SetSwitches(ctx context.Context, kind region.SwitchKind, list []re
 		if err := checkSwitches(ctx, tx, db.Engine, stored, byRegion); err != nil {
 			return err
 		}
-		b, err := json.Marshal(byRegion)
+		b, err := json.Marshal(byRegion, json.Deterministic(true))
 		if err != nil {
 			return err
 		}

@@ -2,10 +2,11 @@ package web
 
 import (
 	"embed"
-	"encoding/json"
 	"fmt"
 	"io/fs"
 	"strings"
+
+	"github.com/go-json-experiment/json"
 )
 
 //go:generate go run ./bundle

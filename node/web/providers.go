@@ -1,9 +1,11 @@
 package web
 
 import (
-	"encoding/json"
 	"net/http"
 	"strings"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 )
@@ -24,7 +26,7 @@ func (c Config) signInSettings() (string, error) {
 	if !offered {
 		return "", nil
 	}
-	text, err := json.Marshal(settings)
+	text, err := json.Marshal(settings, jsontext.EscapeForHTML(true))
 	return string(text), err
 }
 

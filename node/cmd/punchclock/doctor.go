@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -58,9 +57,7 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		}
 	}
 	if c.JSON {
-		encoder := json.NewEncoder(out)
-		encoder.SetIndent("", "  ")
-		return errors.Join(encoder.Encode(found), left)
+		return errors.Join(printJSON(out, found), left)
 	}
 	for _, f := range found {
 		state := "ok  "

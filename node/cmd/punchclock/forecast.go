@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -110,12 +109,6 @@ func (c *forecastCommand) forecast(ctx context.Context, db *crdb.DB, regions []s
 	default:
 		return printForecast(out, &f)
 	}
-}
-
-func printJSON(out io.Writer, v any) error {
-	encoder := json.NewEncoder(out)
-	encoder.SetIndent("", "  ")
-	return encoder.Encode(v)
 }
 
 // lastWeek reads the punches of the last seven UTC days. It starts with the newest day, so that the oldest days are the

@@ -2,12 +2,13 @@ package main
 
 import (
 	_ "embed"
-	"encoding/json"
 	"fmt"
 	"io"
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/attendance"
@@ -61,7 +62,11 @@ func (c *versionCommand) Run(out io.Writer) error {
 		FoldVersion int    `json:"fold_version"` // raising it makes nodes fold all days again
 	}{node.Version, node.Commit, runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, schema, attendance.FoldVersion}
 	if c.JSON {
-		return json.NewEncoder(out).Encode(v)
+		if err := json.MarshalWrite(out, v); err != nil {
+			return err
+		}
+		_, err = fmt.Fprintln(out)
+		return err
 	}
 	_, err = fmt.Fprintf(out, "punchclock    %s\ncommit        %s\nbuilt with    %s for %s\nschema        %d\nfold version  %d\n",
 		v.Version, v.Commit, v.Go, v.Platform, v.Schema, v.FoldVersion)

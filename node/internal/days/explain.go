@@ -1,9 +1,10 @@
 package days
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
+
+	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -16,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/internal/routine"
@@ -171,8 +171,10 @@ func (v *visitors) call(ctx context.Context, via http.RoundTripper, path, token,
 	}
 	defer res.Body.Close() //nolint:errcheck // only read
 	if res.StatusCode >= http.StatusBadRequest {
-		var problem struct{ Detail string }
-		_ = json.NewDecoder(res.Body).Decode(&problem) // the status says enough without it
+		var problem struct {
+			Detail string `json:"detail"`
+		}
+		_ = json.UnmarshalRead(res.Body, &problem) // the status says enough without it
 		return "", fmt.Errorf("%s: %d %s", r.URL.Path, res.StatusCode, problem.Detail)
 	}
 	_, err = io.Copy(io.Discard, res.Body)

@@ -2,7 +2,6 @@ package certify
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -12,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/enrol"
@@ -154,6 +154,6 @@ func (v *visitor) moveTo(ctx context.Context, home string) {
 }
 
 func asJSON(value map[string]any) string {
-	text, _ := json.Marshal(value) // the values are strings and maps of strings
+	text, _ := json.Marshal(value, json.Deterministic(true)) // the values are strings and maps of strings
 	return string(text)
 }

@@ -1,10 +1,11 @@
 package cluster
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
+
+	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/certs"
 )

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +11,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/go-json-experiment/json"
 )
 
 // Node is one node over its restarts. Its methods may run at the same time, except Stop, Kill and Restart of one node.
@@ -185,7 +186,9 @@ func (n *Node) ready(ctx context.Context) error {
 		return nil
 	}
 	text, _ := io.ReadAll(io.LimitReader(resp.Body, tailBytes)) // a part is better than nothing
-	var answer struct{ Reasons []string }
+	var answer struct {
+		Reasons []string `json:"reasons"`
+	}
 	if json.Unmarshal(text, &answer) == nil && slices.Equal(answer.Reasons, []string{"the region is evacuated"}) {
 		return nil
 	}

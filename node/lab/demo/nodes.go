@@ -2,10 +2,11 @@ package demo
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+
+	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )

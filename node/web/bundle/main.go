@@ -5,7 +5,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -16,6 +15,8 @@ import (
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 )
 
 var pages = []string{"index.html", "board.html", "kiosk.html", "console.html", "inspect.html", "help.html"}
@@ -75,7 +76,7 @@ func build(src string) (map[string][]byte, error) {
 			files[page] = bytes.ReplaceAll(files[page], []byte(`"`+name+`"`), []byte(`"/assets/`+addresses[name]+`"`))
 		}
 	}
-	if files["assets.json"], err = json.MarshalIndent(addresses, "", "\t"); err != nil {
+	if files["assets.json"], err = json.Marshal(addresses, json.Deterministic(true), jsontext.WithIndent("\t")); err != nil {
 		return nil, err
 	}
 	if err := buildHelp(filepath.Join(src, "../../.."), files); err != nil {
@@ -172,7 +173,7 @@ func finishWorker(files map[string][]byte) error {
 			lists[path] = append(lists[path], string(match[1]))
 		}
 	}
-	list, err := json.Marshal(lists) // in the order of the paths
+	list, err := json.Marshal(lists, json.Deterministic(true))
 	if err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -13,6 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 	"go.yaml.in/yaml/v3"
 )
 
@@ -204,7 +205,7 @@ func (p *referencePage) example(depth int, title string, value any) {
 	}
 	text, isText := value.(string)
 	if !isText {
-		encoded, err := json.MarshalIndent(value, "", "  ")
+		encoded, err := json.Marshal(value, json.Deterministic(true), jsontext.WithIndent("  "))
 		p.err = errors.Join(p.err, err)
 		text = string(encoded)
 	}
