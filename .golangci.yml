@@ -65,11 +65,12 @@ linters:
             - "!**/lab/**"
             - "!**/scripts/**"
             - "!**/apitest/requests.go"
+            - "!**/monitoringtest/**"
             # The admin API, the console's stream, stored drills and --json keep the forms of the standard library.
             - "!**/adminapi/adminapi.go"
             - "!**/adminapi/client.go"
             - "!**/console/console.go"
-            - "!**/node/console.go"
+            - "!**/status/console.go"
             - "!**/cmd/punchclock/print_json.go"
             - "!**/cmd/punchclock/region_practice.go"
             - "!**/cmd/punchclock/top.go"
