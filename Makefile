@@ -18,6 +18,7 @@ TOOLS         := $(CURDIR)/.cache/bin
 GOLANGCI      := v2.15.0
 GOLANGCI_LINT := $(TOOLS)/golangci-lint-$(GOLANGCI)
 APIDIFF       := $(TOOLS)/v0.0.0-20261121134650-e1094eeca1b5/apidiff
+DEADCODE      := $(TOOLS)/v0.53.0/deadcode
 GOTESTSUM     := $(TOOLS)/v1.13.0/gotestsum
 OASDIFF       := $(TOOLS)/v1.39.0/oasdiff
 # The version in tracing/monitoring/collector/builder.yaml.
@@ -87,6 +88,10 @@ lint-quick:
 	@scripts/lint-web
 lint-go: $(GOLANGCI_LINT)
 	$(DEV) $(GOLANGCI_LINT) run
+
+.PHONY: deadcode
+deadcode: $(DEADCODE) ## Fail if no command reaches a function of the product, or no test reaches a helper
+	$(DEV) scripts/deadcode $(DEADCODE)
 
 .PHONY: compat releases
 releases: $(APIDIFF) $(OASDIFF)
@@ -199,9 +204,10 @@ $(TOOLS)/pebble:
 
 # The name of each one's folder is its version.
 $(APIDIFF): MODULE = golang.org/x/exp/cmd/apidiff
+$(DEADCODE): MODULE = golang.org/x/tools/cmd/deadcode
 $(OASDIFF): MODULE = github.com/oasdiff/oasdiff
 $(GOTESTSUM): MODULE = gotest.tools/gotestsum
-$(APIDIFF) $(OASDIFF) $(GOTESTSUM):
+$(APIDIFF) $(DEADCODE) $(OASDIFF) $(GOTESTSUM):
 	$(DEV) GOBIN=$(@D) go install $(MODULE)@$(notdir $(@D))
 
 $(GOLANGCI_LINT):
