@@ -22,9 +22,8 @@ const (
 // IndexAddresses implements signin.Store. It copies the digests of recently changed e-mail addresses into the GLOBAL
 // table credentials, where a sign-in can find a person's companies by her address alone.
 //
-// It runs in the background and not as part of a roster change, because nodes of older releases change the roster too,
-// and because a write to a GLOBAL table would slow down every such change. The price is that a new address can be found
-// only after the next run.
+// It runs in the background and not as part of a roster change, because a write to a GLOBAL table would slow down every
+// such change. The price is that a new address can be found only after the next run.
 func (db *DB) IndexAddresses(ctx context.Context, home string, since time.Time, owns func(string) bool) error {
 	changed, err := db.pollTimes(ctx, home, `SELECT company_id, max(changed_at) FROM employees WHERE `+acrossHome+`
 		AND changed_at > $2 AND email > '' GROUP BY 1`, home, since)

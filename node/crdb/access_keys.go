@@ -32,7 +32,7 @@ func (db *DB) changeKeys(ctx context.Context, by access.Actor, do func(context.C
 	})
 }
 
-// AddKey implements credential.Store.
+// AddKey stores a new API key.
 func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Credential) (listed credential.Listed, err error) {
 	key.Maker, key.Sponsor = by.Maker()
 	key.Proof = credential.ProofOf(by)
@@ -55,7 +55,8 @@ func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Crede
 	return listed, err
 }
 
-// KeepKey implements credential.Store. The key's maker stays, because she has seen the key and the new sponsor has not.
+// KeepKey makes the actor the sponsor of a key. The key's maker stays, because she has seen the key and the new sponsor has
+// not.
 func (db *DB) KeepKey(ctx context.Context, by access.Actor, id string) error {
 	keeper, _ := by.Maker()
 	return db.changeKeys(ctx, by, func(ctx context.Context, l *credentialLoader) error {

@@ -18,7 +18,7 @@ import (
 // unused codes are left out first.
 const maxListedSessions = 10_000
 
-// Credentials implements credential.Store.
+// Credentials returns a page of a company's credentials.
 func (db *DB) Credentials(ctx context.Context, home string, q credential.Query) (page credential.Page, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		page = credential.Page{}
@@ -84,8 +84,8 @@ func (l *credentialLoader) loadForOwner(ctx context.Context, by access.Actor) er
 	return l.CheckOwner(by)
 }
 
-// EndCredential implements credential.Store. It works right after the actor has signed out everywhere, because that is when
-// she looks for what a thief has left behind.
+// EndCredential ends the credential with an id, and all that ends with it. It succeeds if there is no such credential. It
+// works right after the actor has signed out everywhere, because that is when she looks for what a thief has left behind.
 func (db *DB) EndCredential(ctx context.Context, by access.Actor, id string) error {
 	subject := credential.SubjectOf(id)
 	return db.changeAccess(ctx, enrol.Session{Company: by.Company}, func(ctx context.Context, v *companyView) error {

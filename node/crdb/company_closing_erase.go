@@ -14,9 +14,9 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// A company's erasure first deletes its fence. From then on no node of any release reads or writes its rows, and no command
-// of release 0.6 can resume it. The rows are then deleted in batches, which need no lock and no stored position. The row in
-// companies stays as the tombstone, so that every release refuses to create the id again, and devices keep their punches.
+// A company's erasure first deletes its fence. From then on no node reads or writes its rows. The rows are then deleted in
+// batches, which need no lock and no stored position. The row in companies stays as the tombstone, so that the id is never
+// used again, and devices keep their punches.
 
 // companyBatch limits the rows that one statement of a company's erasure deletes.
 const companyBatch = 2000

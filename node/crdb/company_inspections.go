@@ -28,8 +28,7 @@ type loggedUse struct {
 }
 
 // queueInspectionLinks loads the links of inspectors, both as their stored document and as credentials. The origin of a link
-// is its first entry in the audit log. The document cannot hold it, because erasure does not look into documents, and because
-// release 0.4 drops the members that it does not know whenever a link is used.
+// is its first entry in the audit log. The document cannot hold it, because erasure does not look into documents.
 func (db *DB) queueInspectionLinks(l *credentialLoader, links *inspection.Links) {
 	l.v.queueDocument(inspectionsDocument, links)
 	made := l.v.queue(`SELECT t.done_at, `+auditAuthor+`, t.document FROM audit AS t WHERE HERE(t) AND t.action = $4 AND `+
@@ -70,7 +69,7 @@ func (db *DB) workingLinks(ctx context.Context, v *companyView) (working inspect
 	return working, len(stored.Links) - len(working.Links), nil
 }
 
-// dropEndedLinks removes the links that have ended from their document, because nodes of release 0.4 would still serve them.
+// dropEndedLinks removes the links that have ended from their document.
 func (db *DB) dropEndedLinks(ctx context.Context, v *companyView) error {
 	links, ended, err := db.workingLinks(ctx, v)
 	if err != nil || ended == 0 {
@@ -89,7 +88,7 @@ func (v *companyView) putLinks(links *inspection.Links) error {
 	return nil
 }
 
-// Inspections implements inspection.Store.
+// Inspections returns the links of a company that work. If log is true it also returns the latest uses, the newest first.
 func (db *DB) Inspections(ctx context.Context, home, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if links, _, err = db.workingLinks(ctx, v); err != nil || !log {
@@ -110,7 +109,8 @@ func (db *DB) Inspections(ctx context.Context, home, company string, log bool) (
 	return links, uses, err
 }
 
-// EditInspections implements inspection.Store.
+// EditInspections calls edit on the company's links, stores them if edit has changed them, and adds the Use that edit
+// returns to the log.
 func (db *DB) EditInspections(ctx context.Context, by access.Actor, company string, edit func(*inspection.Links) (inspection.Use, error)) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		if _, err := v.presentedSession(ctx, by); err != nil {
@@ -135,7 +135,7 @@ func (v *companyView) editInspections(ctx context.Context, by access.Actor, link
 	return v.logInspection(ctx, by, loggedUse{use, credential.ProofOf(by)})
 }
 
-// LogInspection implements inspection.Store.
+// LogInspection adds a use to the log.
 func (db *DB) LogInspection(ctx context.Context, by access.Actor, company string, use inspection.Use) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		return v.logInspection(ctx, by, loggedUse{Use: use})

@@ -18,7 +18,7 @@ const (
 	// restoreWaitDocument is the name of state.Wait among a company's documents.
 	restoreWaitDocument = "restore_wait"
 	// restoreReviewDocument is the name of a RestoreReview. Among an owner's documents it is her own confirmation. Among
-	// the company's it is state.Reviews.Done, which release 0.6 reads and writes too.
+	// the company's it is state.Reviews.Done.
 	restoreReviewDocument = "restore_review"
 
 	presentOwner = `e.roles LIKE '%owner%' AND coalesce(e.active_to > now(), true)`

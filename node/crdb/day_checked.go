@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// notesDocument is the name of checked.Notes among a company's documents. Release 0.5 moves it, and never reads it.
+	// notesDocument is the name of checked.Notes among a company's documents.
 	notesDocument = "checked_dates"
 	// notesPatience is how long a settlement waits to store its notes, and with it the request that has caused it.
 	notesPatience = 500 * time.Millisecond

@@ -13,8 +13,8 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// hasFigures holds if the figures in the row d describe its document. Release 0.5 leaves them as they are, both when it writes
-// another revision and when an erasure strips the document, which empties the digest of the rules.
+// hasFigures holds if the figures in the row d describe its document. Release 0.5 left them as they were, both when it wrote
+// another revision and when an erasure stripped the document, which emptied the digest of the rules.
 var hasFigures = fmt.Sprintf(`(d.figures_revision = d.revision AND d.rules <> '' AND (d.figures_flags & %[1]d) <> %[1]d)`, days.AttendedNoShow)
 
 // figureArrays are the columns of days.StoredFigures for the days of a fold. A day without figures gets the revision 0.

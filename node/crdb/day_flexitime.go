@@ -25,7 +25,7 @@ const (
 	carriedDocument = "flexitime_carried"
 )
 
-// FlexitimeAccounts implements ledger.FlexitimeStore.
+// FlexitimeAccounts returns accounts at their opening values.
 func (db *DB) FlexitimeAccounts(ctx context.Context, home string, q ledger.FlexitimeQuery) (list []ledger.FlexitimeBalance, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, flexitimeLook(q), func(ctx context.Context, v *companyView) error {
 		list, err = v.last().accounts(ctx, q)
@@ -34,7 +34,7 @@ func (db *DB) FlexitimeAccounts(ctx context.Context, home string, q ledger.Flexi
 	return list, err
 }
 
-// FlexitimeBalances implements ledger.FlexitimeStore.
+// FlexitimeBalances returns accounts at the end of q.Date.
 func (db *DB) FlexitimeBalances(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
 	list, err := db.FlexitimeAccounts(ctx, home, q)
 	if err != nil {

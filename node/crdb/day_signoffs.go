@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/payroll"
 )
 
-// A sign-off is one of the signed person's documents, so that earlier releases move, export and erase it too.
+// A sign-off is one of the signed person's documents, so that moves, exports and erasure cover it.
 const (
 	signOffPrefix = "sign-off:"
 	isSignOff     = `t.name LIKE '` + signOffPrefix + `%'`

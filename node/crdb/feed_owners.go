@@ -15,9 +15,8 @@ import (
 )
 
 // An owner's webhook is a row of webhooks whose url is empty. Its address is in owner_url, and its state is 'owned' where
-// the operator's have 'active'. Release 0.4 would apply --webhook-private to it and ignore its kinds, and that release
-// runs on a finalized database too. The state makes its nodes skip the row. Its command `webhook replay` can overwrite the
-// state, but even then its nodes have no address to send to.
+// the operator's have 'active'. The command `webhook replay` of release 0.4 could overwrite the state, so only the
+// empty url tells the two kinds apart for certain.
 const (
 	// ownersWebhooksFormat is the format to which a database must be finalized before owners can add webhooks.
 	ownersWebhooksFormat = compactFormat
@@ -56,7 +55,7 @@ WHERE w.url = '' AND w.state <> 'gone'`
 	ofOwnersWebhook = ofWebhook + ` AND url = ''`
 )
 
-// CompanyWebhooks implements webhooks.Store.
+// CompanyWebhooks returns the webhooks of a company, the operator's included, in the order of their names.
 func (db *DB) CompanyWebhooks(ctx context.Context, home, company string) (list []webhooks.Webhook, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		into(&list, scanWebhook, v.queue(companyWebhooksSQL))
@@ -86,7 +85,7 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 	return w, err
 }
 
-// EditWebhook implements webhooks.Store.
+// EditWebhook decides and stores a request under the company's lock, and returns the webhook as Decide does.
 func (db *DB) EditWebhook(ctx context.Context, by access.Actor, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
 	finalized := false
 	if r.Op == webhooks.Add {

@@ -18,7 +18,7 @@ import (
 // The column timesheets.news_at is the minute in which a company last had something new for its webhooks: a change in its feed,
 // or an edit of a webhook. A small index on it lets a poll skip all other companies. The column is NULL until the company has
 // a webhook, and otherwise changes once a minute at most, so most folds need not update any index of timesheets. It is only a
-// hint, because release 0.6 does not write it.
+// hint, because release 0.6 did not write it.
 const (
 	thisMinute = `date_trunc('minute', statement_timestamp())`
 
@@ -38,7 +38,7 @@ const (
 		UNION ALL SELECT 'restored', value FROM controls WHERE name = $4`
 
 	// webhooksInTurn is how many webhooks a poll reads although they have no news. It sets what an idle home costs. At one poll
-	// a second, 1,000 webhooks take about a minute, for which a change by an older release may then wait.
+	// a second, 1,000 webhooks take about a minute, for which a change that news_at has missed may then wait.
 	webhooksInTurn = 16
 	// announcePatience limits how long a poll waits for the locks of companies that have no news_at yet.
 	announcePatience = 250 * time.Millisecond

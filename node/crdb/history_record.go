@@ -13,9 +13,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// The history is stored in the audit log. Release 0.3 moves and expires these rows like any others, but it erases and
-// exports only the actions that it knows, and it ignores newer columns. A record about a person is therefore stored under
-// an action that 0.3 knows, and no newer column contains that person's id.
+// The history is stored in the audit log. A record about a person is stored under an action that release 0.3 already
+// erased and exported, and no newer column contains that person's id.
 const (
 	recordedPerson = "employee_document" // AuditLog returns it as history.Action
 	// ownEntry is stored as the author of an entry that is about its own author, in place of that person's id.

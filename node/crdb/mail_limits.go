@@ -20,7 +20,7 @@ func (db *DB) MailSuspended(ctx context.Context, company string, now time.Time) 
 }
 
 // ReserveMail implements notify.Store. A slot is stored as a finished notice of its recipient, so that moves and erasure
-// cover it and nodes of 0.3 ignore it.
+// cover it.
 func (db *DB) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
 	return db.withMailSlots(ctx, company, func(ctx context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))

@@ -91,7 +91,6 @@ func (v *companyView) queueNotices(list []*notify.Notice, lease time.Time) {
 
 // noticeNewDevice queues a warning about a new device, if the person has an e-mail address and the company's mail is
 // switched on. The notice's key contains the current minute, so that a retried transaction rarely adds a second notice.
-// Nodes of release 0.3 ignore this kind of notice.
 func (v *companyView) noticeNewDevice(employee, device string) {
 	now := time.Now()
 	n := notify.Notice{Kind: notify.NewDevice, Ref: fmt.Sprintf("%d-%.4x", now.Unix()/60, sha256.Sum256([]byte(device)))}

@@ -17,8 +17,7 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// The record of an import is one of the documents of each person whom it concerns, so that earlier releases move, export and
-// erase it too.
+// The record of an import is one of the documents of each person whom it concerns, so that moves, exports and erasure cover it.
 const (
 	importPrefix = "import:"
 	isImport     = `t.name LIKE '` + importPrefix + `%'`

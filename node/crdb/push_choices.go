@@ -98,7 +98,7 @@ func (v *companyView) pushChoice(ctx context.Context, employee string) (choice n
 	return choices[employee], nil
 }
 
-// PushChoice implements notify.InstantStore.
+// PushChoice returns a person's choice, without the devices whose sessions have ended.
 func (db *DB) PushChoice(ctx context.Context, home, company, employee string) (choice notify.Choice, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		choice, err = v.pushChoice(ctx, employee)

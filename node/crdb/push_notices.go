@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	// sentPrefix begins the key of a finished notice that records an instant message. Release 0.6 ignores such rows.
+	// sentPrefix begins the key of a finished notice that records an instant message.
 	sentPrefix = "sent/"
 	// editDocument names the document that says when a person's shifts were last changed without a draft. It is no row of
 	// notices, because such a change is not e-mailed, and because the operator's imports may not write that table.

@@ -17,7 +17,7 @@ import (
 
 const calendarDocument = "calendar"
 
-// calendarLink is the stored document of a calendar link. Release 0.4 ignores its origin.
+// calendarLink is the stored document of a calendar link.
 type calendarLink struct {
 	rota.Link
 	Proof credential.Proof `json:"proof,omitempty"`

@@ -16,10 +16,9 @@ import (
 // finish that, as during a move or the first time in a very large company, it sorts by lower(name) instead, which
 // misplaces accented names but hides nobody.
 //
-// Release 0.4 keys Chinese names without pinyin, and its cursors would not find their place among our keys. So the
-// keyed_name of such a key starts with pinyinMark. That makes 0.4 take the key for stale and write its own, also after a
-// rollback, and we do the same with a key that starts with a Chinese character. The price is that marked rows stay in the
-// partial index, so each list of a company reads its Chinese names once more.
+// Release 0.4 stored the keys of Chinese names without pinyin, so a key that starts with a Chinese character is stale. The
+// keyed_name of a key with pinyin starts with pinyinMark. Marked rows stay in the partial index, so each list of a company
+// reads its Chinese names once more.
 
 const pinyinMark = "pinyin:"
 

@@ -144,7 +144,7 @@ func signedHours(seconds int64) string {
 	return fmt.Sprintf("%d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
 }
 
-// sparseMembers are left out when they have no value, so that a node of an older release accepts the entry.
+// sparseMembers are left out when they have no value.
 var sparseMembers = []string{"email", "employment_gaps", "flexitime_from", "flexitime_balance", "minutes", "postings"}
 
 func (t *rosterTable) entry(company string, row []any) (jsontext.Value, error) {

@@ -16,8 +16,8 @@ import (
 )
 
 // isRotaEntry is the condition that the employee document t belongs to the rota. It is also the predicate of the index
-// that finds a company's rota documents by kind and date. The rota is stored in employee documents so that release 0.3
-// moves, exports and erases it too.
+// that finds a company's rota documents by kind and date. The rota is stored in employee documents so that moves, exports and
+// erasure cover it.
 const isRotaEntry = `t.name LIKE '` + rota.Prefix + `%'`
 
 // rotaNames returns the range of document names of one kind on the dates from and to and between them. The lower bound is
@@ -83,7 +83,7 @@ func (v *companyView) writeRota(list []change.Delta[rota.Key, rota.Document]) er
 }
 
 // noticeRota queues messages if the company has any channel. A person has one notice of each kind for a date, so a
-// later change replaces a notice that is still unsent. Nodes of release 0.3 ignore these notices.
+// later change replaces a notice that is still unsent.
 func (v *companyView) noticeRota(list []rota.Notice) {
 	if len(list) == 0 {
 		return

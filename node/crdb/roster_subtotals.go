@@ -8,7 +8,7 @@ import (
 )
 
 // The subtotals of a person's balances are among that person's documents. They are a cache that readers check and renew,
-// as "Subtotals of balances" in DESIGN.md describes. Release 0.6 moves and erases them, and never reads them.
+// as "Subtotals of balances" in DESIGN.md describes.
 const (
 	flexitimeSubtotals = "subtotal:flexitime"
 	leaveSubtotal      = "subtotal:leave"

@@ -18,7 +18,7 @@ const sealBatch = 128
 
 // sealsDueSQL marks a company as due for sealing, which the nodes that have a signing key pick up. It runs in the
 // transaction that causes the work. The mark says only that there may be work. What must be sealed is derived from the
-// rows, so the next step also finds what a node of release 0.3 has changed.
+// rows, so the next step also finds a change that has left no mark.
 const sealsDueSQL = `UPDATE timesheets AS t SET seal_due_at = statement_timestamp() WHERE HERE(t) AND t.seal_due_at IS NULL
 	AND EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.seal IS NOT NULL)`
 
@@ -28,7 +28,7 @@ func (v *companyView) queueSealing(period string) {
 	v.queue(sealsDueSQL)
 }
 
-// SealsDue implements sealing.Store.
+// SealsDue implements the queue of package sealing.
 func (db *DB) SealsDue(ctx context.Context, home string, since time.Time, limit int) (list []sealing.Due, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		list = nil
@@ -48,7 +48,7 @@ func (v *companyView) queueSealsDue(at time.Time) {
 	v.queue(`UPDATE timesheets AS t SET seal_due_at = $4 WHERE HERE(t)`, optionalTime(at))
 }
 
-// PostponeSeals implements sealing.Store.
+// PostponeSeals implements the queue of package sealing.
 func (db *DB) PostponeSeals(ctx context.Context, home, company string, by time.Duration) error {
 	return db.withCompanyLock(ctx, backgroundLane.at(home), company, func(_ context.Context, v *companyView, _ sheetLock) error {
 		v.queueSealsDue(time.Now().Add(by))
@@ -56,7 +56,8 @@ func (db *DB) PostponeSeals(ctx context.Context, home, company string, by time.D
 	})
 }
 
-// Countersign implements sealing.Store.
+// Countersign stores the signatures of k's private keys with a company's newest checkpoint, if it has one. It needs the
+// rights of the migrator.
 func (db *DB) Countersign(ctx context.Context, company string, k *seal.Keys) error {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error
@@ -93,7 +94,7 @@ type sealStep struct {
 	dueAt time.Time
 }
 
-// SealNext implements sealing.Store.
+// SealNext implements the queue of package sealing.
 func (db *DB) SealNext(ctx context.Context, home, company string, k *seal.Keys) (appended int, more bool, err error) {
 	// A refusal is kept apart from the database's errors, because the transaction would retry it.
 	var refusal error

@@ -94,7 +94,7 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 	return e, v.tx.Flush(ctx)
 }
 
-// Evidence implements sealing.Store.
+// Evidence implements the store that package sealing checks.
 func (db *DB) Evidence(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
 	return db.evidenceAnd(ctx, home, company, ids, from, to, func(*companyView, *seal.Evidence) {})
 }
@@ -115,7 +115,7 @@ func (db *DB) evidenceAnd(
 	return e, err
 }
 
-// SealedPeople implements sealing.Store.
+// SealedPeople implements the store that package sealing checks.
 func (db *DB) SealedPeople(ctx context.Context, home, company, after string, limit int) (ids []string, err error) {
 	of := func(table string) string {
 		return `(SELECT DISTINCT t.employee_id FROM ` + table + ` AS t WHERE HERE(t) AND t.employee_id > $4 ORDER BY t.employee_id LIMIT $5)`
@@ -128,7 +128,8 @@ func (db *DB) SealedPeople(ctx context.Context, home, company, after string, lim
 	return ids, err
 }
 
-// Fates implements sealing.Store. It recognises the tombstone of a badge by its kept_from of 1970-01-01.
+// Fates implements the store that package sealing checks. It recognises the tombstone of a badge by its kept_from of
+// 1970-01-01.
 func (db *DB) Fates(ctx context.Context, home, company string, punches []*seal.Moved, sealedAt time.Time) ([]seal.Fate, error) {
 	fates := make([]seal.Fate, len(punches))
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {

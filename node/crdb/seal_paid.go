@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 
-// EvidenceOfPay implements sealing.Store.
+// EvidenceOfPay implements the store that package sealing checks.
 func (db *DB) EvidenceOfPay(ctx context.Context, home, company string, ids []string, from, to attendance.Date) (*seal.Evidence, error) {
 	return db.evidenceAnd(ctx, home, company, ids, from, to, func(v *companyView, e *seal.Evidence) {
 		e.Paid = make(map[string]seal.Paid, len(ids))

@@ -97,7 +97,7 @@ func (v *companyView) queueSealPeriods(list *[]seal.Period) {
 		WHERE HERE(p) ORDER BY p.from_date`))
 }
 
-// SealPeriods implements sealing.Store.
+// SealPeriods implements the store that package sealing checks.
 func (db *DB) SealPeriods(ctx context.Context, home, company string) (list []seal.Period, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queueSealPeriods(&list)
@@ -114,7 +114,7 @@ func (db *DB) readSeals(ctx context.Context, home, company string, page keyedRea
 	return rows, err
 }
 
-// SealRows implements sealing.Store.
+// SealRows implements the store that package sealing checks.
 func (db *DB) SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error) {
 	page := sealPage(`CASE WHEN t.kind IN ('closing', 'reopening') OR t.period = ANY ($5::text[]) THEN t.body END`,
 		`t.leaf >= $4 ORDER BY t.leaf LIMIT $6`, from, periods, limit)
@@ -122,7 +122,7 @@ func (db *DB) SealRows(ctx context.Context, home, company string, from int64, pe
 	return db.readSeals(ctx, home, company, page)
 }
 
-// Statements implements sealing.Store.
+// Statements implements the store that package sealing checks.
 func (db *DB) Statements(ctx context.Context, home, company, period string, employees []string, from int64) ([]seal.Row, bool, error) {
 	const limit = 2 * sealBatch
 	page := sealPage(`t.body`, `t.period = $5 AND t.employee_id = ANY ($6::text[]) AND t.leaf + 0 >= $4 ORDER BY t.leaf + 0 LIMIT $7`,
@@ -131,7 +131,7 @@ func (db *DB) Statements(ctx context.Context, home, company, period string, empl
 	return rows, len(rows) == limit || fillsPage(rows), err
 }
 
-// SealedItems implements sealing.Store.
+// SealedItems returns a part of a file.
 func (db *DB) SealedItems(ctx context.Context, home string, q sealing.Query) (page sealing.Page, err error) {
 	var hashes seal.Hashes
 	prove := func(r tlog.HashReader) (err error) {

@@ -28,7 +28,7 @@ func (v *companyView) removeStatements(ctx context.Context, why seal.Absent, whe
 	return v.exec(ctx, `UPDATE seals AS t SET employee_id = NULL, body = NULL, disclosures = '', removed = '`+string(why)+`' WHERE HERE(t) AND `+where, args...)
 }
 
-// Removals implements sealing.Store.
+// Removals implements the store that package sealing checks.
 func (db *DB) Removals(ctx context.Context, home, company string) (r *seal.Removals, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		r = v.queueRemovalsWhere(`true`)

@@ -36,7 +36,7 @@ func findPeriod(list []seal.Period, name string) (seal.Period, error) {
 	return seal.Period{}, punch.Errorf(punch.NotFound, "the company has no period %.64q", name)
 }
 
-// SealStatus implements sealing.Store.
+// SealStatus returns NotFound for a period that was never declared or closed.
 func (db *DB) SealStatus(ctx context.Context, home, company, period string) (s sealing.Status, err error) {
 	var periods []seal.Period
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
@@ -101,7 +101,7 @@ func (v *companyView) queueOwn(employee string) func() []sealing.Own {
 	}
 }
 
-// OwnPeriods implements sealing.Store.
+// OwnPeriods returns the periods that are closed or have a statement of the employee, the latest first.
 func (db *DB) OwnPeriods(ctx context.Context, home, company, employee string) ([]sealing.Own, error) {
 	var own func() []sealing.Own
 	if _, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
@@ -113,7 +113,8 @@ func (db *DB) OwnPeriods(ctx context.Context, home, company, employee string) ([
 	return own(), nil
 }
 
-// Confirm implements sealing.Store.
+// Confirm records that an employee agrees with an entry. It returns Conflict unless the entry is the employee's latest
+// statement of the period.
 func (db *DB) Confirm(ctx context.Context, by access.Actor, company, employee, period string, entry int64) (at time.Time, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		own := v.queueOwn(employee)

@@ -32,7 +32,7 @@ func TestChineseFilesOfPunches(t *testing.T) {
 
 func TestAChineseHeaderDoesNotDoubleAnEarlierImport(t *testing.T) {
 	cfg := Config{Company: "acme", Source: "gate", Zone: time.UTC, Repeated: RepeatedRefuse}
-	_, err := Open(t.Context(), []byte("工号\t时间\n7\t2026-10-10 08:55:00\n"), cfg, table.Options{})
+	_, err := Open(t.Context(), fileOf("工号\t时间\n7\t2026-10-10 08:55:00\n"), cfg, table.Options{})
 	if err == nil || !strings.Contains(err.Error(), "--format=attlog") {
 		t.Errorf("got %v, want a question about the format", err)
 	}

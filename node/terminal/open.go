@@ -28,13 +28,10 @@ const noKeyState = "255"
 // Open returns a Reader of an exported file. Unlike NewReader, it detects an empty cfg.Format and empty cfg.Columns, and
 // accepts ATTLOG files with a header, with words for states or without states. The options apply to tables. With
 // opts.People, a table of employees needs neither cfg.Source nor cfg.Zone.
-func Open(ctx context.Context, content []byte, cfg Config, opts table.Options) (*Reader, error) {
-	return OpenFile(ctx, io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), cfg, opts)
-}
-
-// OpenFile is like Open for a file that is not in memory. It passes over the file several times, because the layout must be
-// known before the first punch. A Reader streams ATTLOG files and UTF-8 tables, and keeps the text of other tables.
-func OpenFile(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
+//
+// It passes over the file several times, because the layout must be known before the first punch. A Reader streams ATTLOG
+// files and UTF-8 tables, and keeps the text of other tables.
+func Open(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
 	forTable := len(opts.Map) > 0 || len(opts.Ignore) > 0 || len(opts.Means) > 0 || opts.Sheet != "" || opts.RepeatNames
 	switch {
 	case cfg.Format == CSV:

@@ -3,6 +3,7 @@ package terminal
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -17,7 +18,7 @@ import (
 func openAll(t *testing.T, text, columns string, mapped map[string]string) (punches []Punch, outline string) {
 	t.Helper()
 	cfg := Config{Company: "acme", Source: "T", Zone: time.UTC, Repeated: RepeatedRefuse, Columns: strings.Fields(columns)}
-	r, err := Open(t.Context(), []byte(text), cfg, table.Options{Map: mapped})
+	r, err := Open(t.Context(), fileOf(text), cfg, table.Options{Map: mapped})
 	if err != nil {
 		return nil, err.Error()
 	}
@@ -142,4 +143,8 @@ func FuzzOpen(f *testing.F) {
 			t.Fatalf("%q: %q, want lines in order and no escape character", text, got)
 		}
 	})
+}
+
+func fileOf(text string) *io.SectionReader {
+	return io.NewSectionReader(strings.NewReader(text), 0, int64(len(text)))
 }

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -107,7 +108,7 @@ func NewReader(file io.Reader, cfg Config) (*Reader, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read the file: %w", err)
 		}
-		return Open(context.Background(), content, cfg, table.Options{})
+		return Open(context.Background(), io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), cfg, table.Options{})
 	}
 	return &Reader{cfg: cfg, lines: spreadsheet.NewLines(file), seen: make(map[punch.ID]int32)}, nil
 }

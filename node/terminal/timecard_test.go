@@ -43,7 +43,7 @@ func readCard(t *testing.T, text string) string {
 		}
 		return err.Error()
 	}
-	r, err := Open(t.Context(), []byte(text), Config{Company: "acme", Repeated: RepeatedRefuse}, table.Options{People: people, Ask: true})
+	r, err := Open(t.Context(), fileOf(text), Config{Company: "acme", Repeated: RepeatedRefuse}, table.Options{People: people, Ask: true})
 	if err != nil {
 		return code(err)
 	}

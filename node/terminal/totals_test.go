@@ -10,7 +10,7 @@ import (
 
 // doubtsAbout returns the lines that a program's import warns of or refuses.
 func doubtsAbout(t *testing.T, text string) (lines []string) {
-	r, err := Open(t.Context(), []byte(text), Config{Company: "acme", Source: "old", Zone: time.UTC, Repeated: RepeatedRefuse}, table.Options{})
+	r, err := Open(t.Context(), fileOf(text), Config{Company: "acme", Source: "old", Zone: time.UTC, Repeated: RepeatedRefuse}, table.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

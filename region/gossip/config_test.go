@@ -91,7 +91,7 @@ func TestLongestMetadata(t *testing.T) {
 		cfg.Self.PublicURL += "u"
 	}
 	a := mustStart(t, "us-east", "a", withConfig(func(c *Config) { c.Self.PublicURL = cfg.Self.PublicURL }))
-	b := mustStart(t, "eu-west", "b", withSeeds(a.Addr()))
+	b := mustStart(t, "eu-west", "b", withSeeds(a.addr))
 	converge(t, a, b)
 	if m, _ := b.sees(a); m.PublicURL != cfg.Self.PublicURL {
 		t.Errorf("the other node sees the URL %q, want %q", m.PublicURL, cfg.Self.PublicURL)

@@ -68,7 +68,7 @@ func TestForeignNodesStayOut(t *testing.T) {
 			p := fast()
 			p.firstJoin = 100 * time.Millisecond
 			a := mustStart(t, "us-east", "a", opts[0], withTimings(p))
-			b := mustStart(t, "eu-west", "b", opts[1], withTimings(p), withSeeds(a.Addr()), withMeter(meter))
+			b := mustStart(t, "eu-west", "b", opts[1], withTimings(p), withSeeds(a.addr), withMeter(meter))
 			eventually(t, "the foreign node has tried a few times", func() bool {
 				return counts(t, reader, "punchclock.gossip.joins", "outcome")["failed"] >= 3
 			})
@@ -117,7 +117,7 @@ func TestNodesOfOtherReleases(t *testing.T) {
 
 	newField := protowire.AppendString(protowire.AppendTag(nil, 200, protowire.BytesType), "a field of a newer release")
 	newer := encodeMeta(region.Member{Region: "eu-west", State: region.Ready, PeerAddr: "127.0.0.1:7", Weight: 50})
-	mustForeigner(t, "newer", foreigner{meta: append(newer, newField...)}, n.Addr())
+	mustForeigner(t, "newer", foreigner{meta: append(newer, newField...)}, n.addr)
 	eventually(t, "the newer node is shown", func() bool {
 		for _, m := range n.cluster.Snapshot().In("eu-west") {
 			return m.Node == "newer" && m.State == region.Ready && m.PeerAddr == "127.0.0.1:7" && m.Weight == 50
@@ -127,7 +127,7 @@ func TestNodesOfOtherReleases(t *testing.T) {
 
 	mustForeigner(t, "garbled", foreigner{meta: []byte{1, 1, 255}, says: [][]byte{
 		newField, {250, 1, 2, 3}, switchMessage(region.Switch{Region: "EU"}), switchMessage(region.Switch{Region: "us-east", Level: 1, Version: 7}),
-	}}, n.Addr())
+	}}, n.addr)
 	eventually(t, "the valid switch among invalid messages arrives", func() bool { return n.has("us-east", 7) })
 	refused := func() map[string]int64 { return counts(t, reader, "punchclock.gossip.refused", "kind") }
 	eventually(t, "all kinds of refused data are counted", func() bool {
@@ -148,7 +148,7 @@ func TestNodesOfOtherReleases(t *testing.T) {
 func TestMetrics(t *testing.T) {
 	reader, meter := mustMeter(t)
 	a := mustStart(t, "us-east", "a", withMeter(meter))
-	b := mustStart(t, "eu-west", "b", withSeeds(a.Addr()))
+	b := mustStart(t, "eu-west", "b", withSeeds(a.addr))
 	converge(t, a, b)
 	a.SetState(region.Ready)
 	if got := counts(t, reader, "punchclock.gossip.members", "state"); got["ready"] != 1 || got["warming"] != 1 {

@@ -155,9 +155,6 @@ func (g *Gossip) runLoops() {
 	}
 }
 
-// Addr returns this node's gossip address, host:port, as other nodes know it. It is empty before Start has returned.
-func (g *Gossip) Addr() string { return g.addr }
-
 // SetState changes this node's state. The own view shows it at once, the other nodes' views within about a second.
 // SetState does not wait for them.
 func (g *Gossip) SetState(s region.State) {

@@ -60,7 +60,7 @@ func TestTheLastStateWins(t *testing.T) {
 
 func TestStateSetBeforeStartIsSeen(t *testing.T) {
 	first := mustStart(t, "us-east", "a")
-	early := mustNew(t, "eu-west", "b", withSeeds(first.Addr()))
+	early := mustNew(t, "eu-west", "b", withSeeds(first.addr))
 	early.SetState(region.Ready)
 	if err := early.Start(context.Background()); err != nil {
 		t.Fatal(err)
@@ -121,6 +121,6 @@ func TestLostRegionIsSeenAndReturns(t *testing.T) {
 			t.Errorf("%s sees the regions %v, want two", n.cfg.Self.Node, r)
 		}
 	}
-	back := mustStart(t, regions[2], "n2", withSeeds(nodes[1].Addr()))
+	back := mustStart(t, regions[2], "n2", withSeeds(nodes[1].addr))
 	converge(t, append(left, back)...)
 }

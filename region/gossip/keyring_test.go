@@ -116,7 +116,7 @@ func TestKeysAreRotatedWhileNodesGossip(t *testing.T) {
 	for i := range 5 {
 		opts := []option{withTimings(p), withKeyFile(files[i%3]), quiet}
 		if i > 0 {
-			opts = append(opts, withSeeds(nodes[0].Addr()))
+			opts = append(opts, withSeeds(nodes[0].addr))
 		}
 		nodes = append(nodes, mustStart(t, regions[i%3], fmt.Sprint("n", i), opts...))
 	}
@@ -151,7 +151,7 @@ func TestKeysAreRotatedWhileNodesGossip(t *testing.T) {
 
 	reader, meter := mustMeter(t)
 	p.firstJoin = 100 * time.Millisecond
-	late := mustStart(t, "us-east", "late", withTimings(p), withSeeds(nodes[0].Addr()), withMeter(meter), withConfig(func(c *Config) { c.Keys = [][]byte{oldKey} }))
+	late := mustStart(t, "us-east", "late", withTimings(p), withSeeds(nodes[0].addr), withMeter(meter), withConfig(func(c *Config) { c.Keys = [][]byte{oldKey} }))
 	eventually(t, "the node with the old key has tried a few times", func() bool {
 		return counts(t, reader, "punchclock.gossip.joins", "outcome")["failed"] >= 3
 	})
@@ -194,7 +194,7 @@ func TestBadKeyringFileChangesNothing(t *testing.T) {
 	reader, meter := mustMeter(t)
 	file := mustKeyFile(t, key(1))
 	a := mustStart(t, "us-east", "a", withKeyFile(file), withMeter(meter))
-	b := mustStart(t, "eu-west", "b", withSeeds(a.Addr()), withConfig(func(c *Config) { c.Keys = [][]byte{key(1)} }))
+	b := mustStart(t, "eu-west", "b", withSeeds(a.addr), withConfig(func(c *Config) { c.Keys = [][]byte{key(1)} }))
 	nodes := []*testNode{a, b}
 	allReport(t, nodes, key(1))
 	readings := func(outcome string) int64 {
@@ -270,8 +270,8 @@ func TestEncryptionIsNotTurnedOnLater(t *testing.T) {
 // without encryption.
 func TestNodeWithoutReportIsUnknown(t *testing.T) {
 	n := mustStart(t, "us-east", "a")
-	mustForeigner(t, "older", foreigner{meta: encodeMeta(region.Member{Region: "eu-west"})}, n.Addr())
-	plain := mustStart(t, "ap-south", "b", withSeeds(n.Addr()))
+	mustForeigner(t, "older", foreigner{meta: encodeMeta(region.Member{Region: "eu-west"})}, n.addr)
+	plain := mustStart(t, "ap-south", "b", withSeeds(n.addr))
 	eventually(t, "all three are seen, and b reports that it has no key", func() bool {
 		rings := n.Keyrings()
 		return len(rings) == 3 && rings[1].Node == plain.cfg.Self.Node && rings[1].Known

@@ -17,9 +17,9 @@ import (
 
 func TestNodeRestartsAtItsAddress(t *testing.T) {
 	nodes := mustCluster(t, 3)
-	addr := nodes[2].Addr()
+	addr := nodes[2].addr
 	nodes[2].kill(t)
-	again := restart(t, nodes[2].cfg.Self.Region, "n2", addr, withSeeds(nodes[0].Addr()))
+	again := restart(t, nodes[2].cfg.Self.Region, "n2", addr, withSeeds(nodes[0].addr))
 	converge(t, nodes[0], nodes[1], again)
 }
 
@@ -27,7 +27,7 @@ func TestAllNodesRestartAtTheirAddresses(t *testing.T) {
 	nodes := mustCluster(t, 4)
 	var addrs []string
 	for _, n := range nodes {
-		addrs = append(addrs, n.Addr())
+		addrs = append(addrs, n.addr)
 	}
 	for _, n := range nodes {
 		n.kill(t)
@@ -64,7 +64,7 @@ func restart(t *testing.T, r region.Name, host, addr string, opts ...option) (n 
 
 func TestSeedsMayBeNames(t *testing.T) {
 	first := mustStart(t, "us-east", "a")
-	_, port, err := net.SplitHostPort(first.Addr())
+	_, port, err := net.SplitHostPort(first.addr)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,8 +105,8 @@ func TestLifeCycle(t *testing.T) {
 	})
 	t.Run("address in use", func(t *testing.T) {
 		n := mustStart(t, "us-east", "a")
-		second := mustNew(t, "us-east", "b", withConfig(func(c *Config) { c.Addr = n.Addr() }))
-		if err := second.Start(context.Background()); err == nil || !strings.Contains(err.Error(), "Addr "+n.Addr()) {
+		second := mustNew(t, "us-east", "b", withConfig(func(c *Config) { c.Addr = n.addr }))
+		if err := second.Start(context.Background()); err == nil || !strings.Contains(err.Error(), "Addr "+n.addr) {
 			t.Errorf("Start on a used address: %v, want an error that names it", err)
 		}
 	})
@@ -158,7 +158,7 @@ func TestStartDoesNotWaitForItself(t *testing.T) {
 	p := fast()
 	p.firstJoin = time.Hour
 	first := mustStart(t, "us-east", "a", withTimings(p)) // without seeds
-	addr := first.Addr()
+	addr := first.addr
 	first.kill(t)
 	inTime(t, "Start", func() { restart(t, "us-east", "a", addr, withSeeds(addr), withTimings(p)) })
 }
@@ -185,7 +185,7 @@ func TestStartStopStress(t *testing.T) {
 		var wg sync.WaitGroup
 		for i := range 4 {
 			wg.Go(func() {
-				n := mustNew(t, regions[i%3], fmt.Sprint("n", i), withSeeds(seed.Addr()))
+				n := mustNew(t, regions[i%3], fmt.Sprint("n", i), withSeeds(seed.addr))
 				var busy sync.WaitGroup
 				busy.Go(func() {
 					for j := range 50 {
@@ -215,15 +215,15 @@ func TestStartStopStress(t *testing.T) {
 
 func TestAdvertisedAddressMayBeAName(t *testing.T) {
 	first := mustStart(t, "us-east", "a")
-	addr := first.Addr()
+	addr := first.addr
 	first.kill(t)
 	_, port, err := net.SplitHostPort(addr)
 	if err != nil {
 		t.Fatal(err)
 	}
 	again := restart(t, "us-east", "a", addr, withConfig(func(c *Config) { c.Advertise = "localhost:" + port }))
-	if again.Addr() != addr {
-		t.Errorf("it advertises %s, want %s: the address of localhost on which it listens", again.Addr(), addr)
+	if again.addr != addr {
+		t.Errorf("it advertises %s, want %s: the address of localhost on which it listens", again.addr, addr)
 	}
 	n := mustNew(t, "us-east", "b", withConfig(func(c *Config) { c.Advertise = "no-such-host.invalid:1" }))
 	if err := n.Start(context.Background()); err == nil || !strings.Contains(err.Error(), "Advertise no-such-host.invalid:1") {

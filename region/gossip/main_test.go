@@ -165,7 +165,7 @@ func mustCluster(t testing.TB, n int, opts ...option) []*testNode {
 	nodes := []*testNode{first}
 	for i := 1; i < n; i++ {
 		nodes = append(nodes, mustStart(t, regions[i%len(regions)], fmt.Sprint("n", i),
-			append([]option{withSeeds(first.Addr())}, opts...)...))
+			append([]option{withSeeds(first.addr)}, opts...)...))
 	}
 	converge(t, nodes...)
 	return nodes

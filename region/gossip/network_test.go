@@ -44,7 +44,7 @@ func (n *network) set(passes func(a, b string) bool) {
 func (n *network) cut(far ...*testNode) {
 	beyond := make(map[string]bool)
 	for _, f := range far {
-		beyond[f.Addr()] = true
+		beyond[f.addr] = true
 	}
 	n.set(func(a, b string) bool { return beyond[a] == beyond[b] })
 }
@@ -97,7 +97,7 @@ func TestPartitionHeals(t *testing.T) {
 		nodes = append(nodes, mustStart(t, regions[i%3], fmt.Sprint("n", i), withTimings(p)))
 	}
 	for _, other := range nodes[1:] {
-		if _, err := other.list.Join([]string{nodes[0].Addr()}); err != nil {
+		if _, err := other.list.Join([]string{nodes[0].addr}); err != nil {
 			t.Fatalf("Join: %v", err)
 		}
 	}
@@ -133,7 +133,7 @@ func TestSeedsHealPartition(t *testing.T) {
 	p := fast()
 	p.wrap = n.wrap
 	a := mustStart(t, "us-east", "a", withTimings(p))
-	b := mustStart(t, "eu-west", "b", withTimings(p), withSeeds(a.Addr()))
+	b := mustStart(t, "eu-west", "b", withTimings(p), withSeeds(a.addr))
 	converge(t, a, b)
 	n.cut(b)
 	converge(t, a)
@@ -158,7 +158,7 @@ func TestNewsIsPassedOn(t *testing.T) {
 	}
 	nodes := mustCluster(t, 3, withTimings(p))
 	a, c := nodes[0], nodes[2]
-	pair := map[string]bool{a.Addr(): true, c.Addr(): true}
+	pair := map[string]bool{a.addr: true, c.addr: true}
 	n.set(func(x, y string) bool { return !pair[x] || !pair[y] })
 
 	a.send("eu-west", 1)
@@ -177,12 +177,12 @@ func TestJoinBringsLoads(t *testing.T) {
 	p := fast()
 	p.load = time.Hour // once, at the start
 	a := mustStart(t, "us-east", "a", withTimings(p))
-	b := mustStart(t, "eu-west", "b", withTimings(p), withSeeds(a.Addr()))
+	b := mustStart(t, "eu-west", "b", withTimings(p), withSeeds(a.addr))
 	converge(t, a, b)
 	eventually(t, "the loads have left the queues", func() bool {
 		return a.loads.waiting() == 0 && b.loads.waiting() == 0
 	})
-	c := mustStart(t, "ap-south", "c", withTimings(p), withSeeds(b.Addr()))
+	c := mustStart(t, "ap-south", "c", withTimings(p), withSeeds(b.addr))
 	eventually(t, "the loads of both are seen", func() bool {
 		seenA, okA := c.sees(a)
 		seenB, okB := c.sees(b)

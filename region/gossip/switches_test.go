@@ -60,7 +60,7 @@ func TestSwitchReachesNodeThatJoinsLater(t *testing.T) {
 	first := mustStart(t, "us-east", "a")
 	e := region.Switch{Region: "eu-west", Level: 1, Version: 3, Until: time.Now().Add(time.Hour).UTC().Truncate(time.Microsecond)}
 	first.known.Merge(e) // not by gossip: the push/pull of the join must carry it
-	late := mustStart(t, "ap-south", "b", withSeeds(first.Addr()))
+	late := mustStart(t, "ap-south", "b", withSeeds(first.addr))
 	agree(t, []*testNode{first, late}, e)
 }
 

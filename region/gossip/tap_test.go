@@ -69,7 +69,7 @@ func TestWire(t *testing.T) {
 			p.wrap = func(n memberlist.NodeAwareTransport) memberlist.NodeAwareTransport { return tapped{n, wire} }
 			withKeys := withConfig(func(c *Config) { c.Keys = keys })
 			a := mustStart(t, "us-east", "a", withTimings(p), withKeys)
-			b := mustStart(t, "eu-west", "b", withTimings(p), withKeys, withSeeds(a.Addr()))
+			b := mustStart(t, "eu-west", "b", withTimings(p), withKeys, withSeeds(a.addr))
 			converge(t, a, b)
 			received := func(n *testNode, r string) func() bool { return func() bool { return n.has(r, 1) } }
 			a.send("a-packet", 1)
@@ -81,7 +81,7 @@ func TestWire(t *testing.T) {
 				}
 			}
 
-			c, err := net.Dial("udp", a.Addr())
+			c, err := net.Dial("udp", a.addr)
 			if err != nil {
 				t.Fatal(err)
 			}

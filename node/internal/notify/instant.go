@@ -32,8 +32,6 @@ type InstantStore interface {
 	FoldReminded(ctx context.Context, home, company string, list []*Notice, now time.Time) (board.Company, map[string]Folded, error)
 	// MarkSent records notices as sent, and returns those that nobody had marked before.
 	MarkSent(ctx context.Context, company string, list []*Notice, now time.Time) ([]*Notice, error)
-	// PushChoice returns a person's choice, without the devices whose sessions have ended.
-	PushChoice(ctx context.Context, home, company, employee string) (Choice, error)
 	// EditPushChoice changes a person's choice. session is the digest of the caller's session, if she has one.
 	EditPushChoice(ctx context.Context, by access.Actor, company, employee string, edit func(c *Choice, session string)) error
 	// PushSecret returns the deployment's secret for webpush.NewSigner, and makes it if there is none.

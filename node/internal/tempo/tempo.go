@@ -10,7 +10,6 @@ package tempo
 
 import (
 	"context"
-	"fmt"
 	"time"
 )
 
@@ -33,11 +32,6 @@ func Flags() []string {
 		// These two are not deadlines, but a busy machine would look like an overloaded node to them.
 		"--overload-wait=1h", "--queue-max-wait=1h",
 	}
-}
-
-// Script returns JavaScript that gives a page the tempo of tests. A browser must run it before the page's own scripts.
-func Script() string {
-	return fmt.Sprintf("globalThis.punchclockTempo = { pollDivisor: %d, deadlineFactor: %d };", pollDivisor, deadlineFactor)
 }
 
 // LimitsOnly is the value of Variable for longer time limits without more frequent polls, which suits a distant database.

@@ -225,7 +225,9 @@ func newTab(ctx context.Context, t *testing.T) *tab {
 	t.Helper()
 	p := &tab{t, ctx, &incidents{pending: make(map[network.RequestID]string)}}
 	p.do() // Opening the tab here puts a time limit on it.
-	p.beforeEachPage(tempo.Script())
+	pace := tempo.ForTests()
+	p.beforeEachPage(fmt.Sprintf("globalThis.punchclockTempo = { pollDivisor: %d, deadlineFactor: %d };",
+		time.Hour/pace.Poll(time.Hour), pace.Limit(time.Hour)/time.Hour))
 	if err := chromedp.Listen(ctx, p.incidents.note); err != nil {
 		t.Fatal(err)
 	}

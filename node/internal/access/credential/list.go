@@ -1,7 +1,6 @@
 package credential
 
 import (
-	"context"
 	"strings"
 	"time"
 
@@ -9,16 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/punch"
 )
-
-// Store is the database as the owners' routes need it.
-type Store interface {
-	Credentials(ctx context.Context, home string, q Query) (Page, error)
-	// EndCredential ends the credential with an id, and all that ends with it. It succeeds if there is no such credential.
-	EndCredential(ctx context.Context, by access.Actor, id string) error
-	AddKey(ctx context.Context, by access.Actor, key *Credential) (Listed, error)
-	// KeepKey makes the actor the sponsor of a key.
-	KeepKey(ctx context.Context, by access.Actor, id string) error
-}
 
 // Query selects a company's credentials. The first page begins with the keys and the inspectors' links, and the rest follows
 // in the order of subjects.

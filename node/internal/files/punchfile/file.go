@@ -79,7 +79,7 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 		Undoing:     opts.Mode == undo.Undo,
 	}
 	opts.Table.People = f.People
-	lines, err := terminal.OpenFile(ctx, content, opts.Config, opts.Table)
+	lines, err := terminal.Open(ctx, content, opts.Config, opts.Table)
 	if err != nil {
 		return f, err
 	}

@@ -2,8 +2,10 @@ package undo
 
 import (
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -23,7 +25,7 @@ func card(t *testing.T, rows ...string) (punches []terminal.Punch) {
 	for _, row := range rows {
 		text += "\na,2026-03-02," + row
 	}
-	r, err := terminal.Open(t.Context(), []byte(text), config, table.Options{})
+	r, err := terminal.Open(t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), config, table.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

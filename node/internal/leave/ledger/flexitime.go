@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"context"
 	"math"
 	"slices"
 
@@ -36,14 +35,6 @@ type FlexitimeQuery struct {
 	After   string
 	Limit   int
 	Primary bool // read the primary even if a local standby has caught up
-}
-
-// FlexitimeStore reads accounts at a company's home.
-type FlexitimeStore interface {
-	// FlexitimeAccounts returns accounts at their opening values.
-	FlexitimeAccounts(ctx context.Context, home string, q FlexitimeQuery) ([]FlexitimeBalance, error)
-	// FlexitimeBalances returns accounts at the end of q.Date.
-	FlexitimeBalances(ctx context.Context, home string, q FlexitimeQuery) ([]FlexitimeBalance, error)
 }
 
 // document holds the fields of a stored day or adjustment that a balance needs.

@@ -1,6 +1,7 @@
 package paytest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -125,7 +126,7 @@ func (c *cardRun) read(l *cardLayout, file []byte) (punches []ownedPunch, err er
 		LoadCompany: func() (table.TimecardCompany, error) { return table.TimecardCompany{Settings: c.rules.Settings}, nil },
 	}
 	cfg := terminal.Config{Company: "shop", Repeated: terminal.RepeatedRefuse}
-	lines, err := terminal.Open(c.t.Context(), file, cfg, table.Options{People: people, DateOrder: l.dateOrder(file)})
+	lines, err := terminal.Open(c.t.Context(), io.NewSectionReader(bytes.NewReader(file), 0, int64(len(file))), cfg, table.Options{People: people, DateOrder: l.dateOrder(file)})
 	for err == nil {
 		var p terminal.Punch
 		if p, err = lines.Next(); errors.Is(err, io.EOF) {

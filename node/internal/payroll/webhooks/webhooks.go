@@ -3,7 +3,6 @@
 package webhooks
 
 import (
-	"context"
 	"net/netip"
 	"net/url"
 	"slices"
@@ -83,15 +82,6 @@ type Request struct {
 	Secret string // for Add
 	By     string // the id of the person who asks
 	At     time.Time
-}
-
-// Store keeps webhooks.
-type Store interface {
-	Queue
-	// CompanyWebhooks returns the webhooks of a company, the operator's included, in the order of their names.
-	CompanyWebhooks(ctx context.Context, home, company string) ([]Webhook, error)
-	// EditWebhook decides and stores a request under the company's lock, and returns the webhook as Decide does.
-	EditWebhook(ctx context.Context, company string, r *Request) (Webhook, error)
 }
 
 // Decide returns the webhook as it is after the request, or why the request is refused. all are the company's webhooks,

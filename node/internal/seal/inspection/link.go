@@ -3,7 +3,6 @@
 package inspection
 
 import (
-	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -27,17 +26,6 @@ const (
 	// MaxUses bounds the log that an owner is shown. The audit log has all of it.
 	MaxUses = 200
 )
-
-// Store is the database as inspections need it.
-type Store interface {
-	// Inspections returns the links of a company that work. If log is true it also returns the latest uses, the newest first.
-	Inspections(ctx context.Context, home, company string, log bool) (Links, []Use, error)
-	// EditInspections calls edit on the company's links, stores them if edit has changed them, and adds the Use that edit
-	// returns to the log.
-	EditInspections(ctx context.Context, company string, edit func(*Links) (Use, error)) error
-	// LogInspection adds a use to the log.
-	LogInspection(ctx context.Context, company string, use Use) error
-}
 
 // Grant is what an owner allows an inspector to see.
 type Grant struct {

@@ -11,24 +11,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/seal"
 )
 
-// Store is the database as sealing needs it.
-type Store interface {
-	queue
-	checkStore
-	// SealStatus returns NotFound for a period that was never declared or closed.
-	SealStatus(ctx context.Context, home, company, period string) (Status, error)
-	// OwnPeriods returns the periods that are closed or have a statement of the employee, the latest first.
-	OwnPeriods(ctx context.Context, home, company, employee string) ([]Own, error)
-	// SealedItems returns a part of a file.
-	SealedItems(ctx context.Context, home string, q Query) (Page, error)
-	// Countersign stores the signatures of k's private keys with a company's newest checkpoint, if it has one. It needs the
-	// rights of the migrator.
-	Countersign(ctx context.Context, company string, k *seal.Keys) error
-	// Confirm records that an employee agrees with an entry. It returns Conflict unless the entry is the employee's latest
-	// statement of the period.
-	Confirm(ctx context.Context, company, employee, period string, entry int64) (time.Time, error)
-}
-
 type queue interface {
 	// SealsDue returns companies of a home whose work has become due after since, those that have waited longest first.
 	SealsDue(ctx context.Context, home string, since time.Time, limit int) ([]Due, error)
