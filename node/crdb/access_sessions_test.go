@@ -85,8 +85,8 @@ func TestSessions(t *testing.T) {
 			t.Fatal(err)
 		}
 		want := []string{
-			"node: company created", "boss: sign-in code anna", "anna: sign-in anna",
-			"boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "node: sign-out anna", "node: revocation anna",
+			"olga: company created", "boss: sign-in code anna", "anna: sign-in anna",
+			"boss: sign-in code kiosk:gate-7", "boss: sign-in code kiosk:gate-8", "olga: sign-out anna", "olga: revocation anna",
 		}
 		if !slices.Equal(entries, want) {
 			t.Errorf("the audit log has %q, want %q", entries, want)

@@ -69,7 +69,7 @@ func TestRosterAbsenceChangesOnlyWhatItOverlaps(t *testing.T) {
 				}
 				file += fmt.Sprintf("anna,2026-06-01,%s,%s,%s\n", kind, part, remove)
 			}
-			if _, err := (rosterfile.Import{Store: r.db, Change: r.change}).CSV(s.ctx, roster.Absences, strings.NewReader(file)); err != nil {
+			if _, err := r.importIn(nil).File(s.ctx, roster.Absences, strings.NewReader(file), rosterfile.FileOptions{}); err != nil {
 				t.Fatal(err)
 			}
 			var want []string

@@ -9,7 +9,6 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/roster"
 )
 
@@ -31,7 +30,7 @@ anna,Anna,2190-01-01,,Anna@Example.com,-2:30,2020-01-01`, 1, 1, 0, 0)
 				t.Errorf("the page is %s, %v; want %s in it", text, err, want)
 			}
 		}
-		got, err := rosterfile.Import{Store: r.db, Change: r.change, Zone: time.UTC}.JSON(s.ctx, roster.Employees, text)
+		got, err := r.importIn(time.UTC).JSON(s.ctx, roster.Employees, text)
 		if err != nil || got.Unchanged != 1 {
 			t.Errorf("importing the page: %s, %v, %v; want it unchanged", &got, got.Refused, err)
 		}

@@ -13,7 +13,7 @@ import (
 func TestRosterWarnsOfUnknownNames(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		r := s.rosterOf(s.company("us-east"))
-		in := rosterfile.Import{Store: r.db, Change: r.change, Zone: time.UTC}
+		in := r.importIn(time.UTC)
 		const schedule = `{"schedule":"office","effective_from":"2026-01-05","cycle_start":"2026-01-05","cycle":[null],"calendar":%q}`
 		for _, c := range []struct {
 			kind       roster.Kind
@@ -36,7 +36,7 @@ func TestRosterWarnsOfUnknownNames(t *testing.T) {
 			if c.file[0] == '{' {
 				got, err = in.JSON(s.ctx, c.kind, []byte(c.file))
 			} else {
-				got, err = in.CSV(s.ctx, c.kind, strings.NewReader(c.file))
+				got, err = in.File(s.ctx, c.kind, strings.NewReader(c.file), rosterfile.FileOptions{})
 			}
 			if text := fmt.Sprint(got.Warnings); err != nil || len(got.Refused) > 0 || text != "["+c.want+"]" {
 				t.Errorf("%s: %s, %v; want it stored with the warnings [%s]", c.file, text, err, c.want)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -37,6 +38,10 @@ func mustDate(tb testing.TB, s string) attendance.Date {
 	return d
 }
 
+func (r *rosterOf) importIn(loc *time.Location) rosterfile.Import {
+	return rosterfile.Import{Store: r.db, Change: r.change, Request: &change.Request{By: anOperator}, Zone: loc}
+}
+
 // imports imports a file, and wants the numbers of its lines that were created, changed, unchanged and refused.
 func (r *rosterOf) imports(kind roster.Kind, file string, created, changed, unchanged, refused int) rosterfile.Result {
 	r.tb.Helper()
@@ -44,7 +49,7 @@ func (r *rosterOf) imports(kind roster.Kind, file string, created, changed, unch
 	if err != nil {
 		r.tb.Fatal(err)
 	}
-	got, err := rosterfile.Import{Store: r.db, Change: r.change, Zone: loc}.CSV(r.ctx, kind, strings.NewReader(file))
+	got, err := r.importIn(loc).File(r.ctx, kind, strings.NewReader(file), rosterfile.FileOptions{})
 	if err != nil || got.Created != created || got.Changed != changed || got.Unchanged != unchanged || len(got.Refused) != refused {
 		r.tb.Fatalf("%s: %s, %v, %v; want %d created, %d changed, %d unchanged, %d refused", kind, &got, got.Refused, err, created, changed,
 			unchanged, refused)
@@ -205,7 +210,7 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 		r.imports(roster.Assignments, "employee,schedule,from\nanna,office,2026-01-01\nben,,2026-01-01\n", 2, 0, 0, 0)
 		r.imports(roster.Holidays, "calendar,date,name\nde,2026-12-25,Weihnachten\nde,2026-12-24,Heiligabend\n", 2, 0, 0, 0)
 		r.imports(roster.Absences, "employee,date,kind\nanna,2026-06-01,sick\nben,2026-06-02,leave\n", 2, 0, 0, 0)
-		in := rosterfile.Import{Store: r.db, Change: r.change, Zone: time.UTC}
+		in := r.importIn(time.UTC)
 		if _, err := in.JSON(s.ctx, roster.Schedules, []byte(`[{"schedule":"a","effective_from":"2026-01-01","cycle_start":"2026-01-05","cycle":[null]},
 			{"schedule":"b","effective_from":"2026-01-01","cycle_start":"2026-01-05","cycle":[null]}]`)); err != nil {
 			t.Fatal(err)

@@ -241,7 +241,7 @@ func (c *holidayCountry) add(ctx context.Context, out io.Writer, in rosterfile.I
 	if err := csv.NewWriter(&file).WriteAll(rows); err != nil {
 		return err
 	}
-	result, err := in.CSV(ctx, roster.Holidays, &file)
+	result, err := in.File(ctx, roster.Holidays, &file, rosterfile.FileOptions{})
 	result.Causes = nil
 	result.Warnings = nil // they would be about an unused calendar, which putInEffect explains
 	fmt.Fprintln(out, &result)

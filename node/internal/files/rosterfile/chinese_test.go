@@ -29,7 +29,7 @@ func TestChineseFilesNeedNoOptions(t *testing.T) {
 		for _, file := range []string{c.file, legacy} {
 			_, in := mustImport(t)
 			in.Change.DryRun = true
-			r, err := in.CSV(t.Context(), c.kind, strings.NewReader(file))
+			r, err := in.File(t.Context(), c.kind, strings.NewReader(file), rosterfile.FileOptions{})
 			if err != nil || len(r.Refused) > 0 || len(r.Planned) != 1 || !strings.HasSuffix(r.Planned[0], c.want) {
 				t.Errorf("%q plans %q and refuses %v, %v; want %s", file, r.Planned, r.Refused, err, c.want)
 			}

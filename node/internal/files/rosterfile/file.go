@@ -31,11 +31,6 @@ const previewRows = 5
 // maxHolidayRows is lower than other limits, because all holidays of a file are held in memory to be joined.
 const maxHolidayRows = 100_000
 
-// CSV is File without options.
-func (in Import) CSV(ctx context.Context, kind roster.Kind, file io.Reader) (Result, error) {
-	return in.File(ctx, kind, file, FileOptions{})
-}
-
 // File imports a CSV file, a workbook or, for holidays, an iCalendar file. A column that the file does not have leaves
 // the values as they are, and so does an empty PIN.
 func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opts FileOptions) (result Result, err error) {

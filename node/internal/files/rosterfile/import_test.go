@@ -125,7 +125,7 @@ func wantRefused(t *testing.T, r rosterfile.Result, err error, want ...string) {
 
 func TestEveryLineOfEmployeesIsAccountedFor(t *testing.T) {
 	m, in := mustImport(t)
-	r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("\uFEFFsep=;\r\nemployee;name;zone;active_from;active_to;pin;\r\n"+
+	r, err := in.File(t.Context(), roster.Employees, strings.NewReader("\uFEFFsep=;\r\nemployee;name;zone;active_from;active_to;pin;\r\n"+
 		"anna;Anna Berg;;2026-03-01;2026-05-31;0042;\r\n"+
 		"ben;Ben;Asia/Tokyo;2026-03-01;;;\r\n"+
 		";;;;;;\r\n"+
@@ -137,7 +137,7 @@ func TestEveryLineOfEmployeesIsAccountedFor(t *testing.T) {
 		"gina;Gina;;soon;;;\r\n"+
 		"hans;Hans;;;;12;\r\n"+
 		"anna;Anna;;;;;\r\n"+
-		"ida;Ida;;2026-03-01T12:00:00+01:00;;;"))
+		"ida;Ida;;2026-03-01T12:00:00+01:00;;;"), rosterfile.FileOptions{})
 	wantRefused(t, r, err, "line 6: invalid: employee: must not begin with @@", "line 7: invalid: name", "line 8: the quote is not closed",
 		"line 9: invalid: zone", "line 10: invalid: active_to", "line 11: invalid: active_from", "line 12: invalid: pin", "line 13: the same entry is in line 3")
 	if r.Created != 3 || r.Read != 11 || m.calls != 1 {
@@ -158,32 +158,32 @@ func TestEveryLineOfEmployeesIsAccountedFor(t *testing.T) {
 	if !hash.Set || !roster.CheckPIN(hash.Value, "0042") || roster.CheckPIN(hash.Value, "42") || m.employees["ben"].PINHash.Set {
 		t.Errorf("PINs: %+v, %+v", hash, m.employees["ben"].PINHash)
 	}
-	if _, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee,name,pin\nanna,Anna Berg,0042\n")); err != nil || m.employees["anna"].PINHash != hash {
+	if _, err := in.File(t.Context(), roster.Employees, strings.NewReader("employee,name,pin\nanna,Anna Berg,0042\n"), rosterfile.FileOptions{}); err != nil || m.employees["anna"].PINHash != hash {
 		t.Errorf("the same PIN has another hash: %+v, %v", m.employees["anna"].PINHash, err)
 	}
 }
 
 func TestOtherFiles(t *testing.T) {
 	m, in := mustImport(t)
-	r, err := in.CSV(t.Context(), roster.Badges, strings.NewReader("badge,employee,from,to,remove\n@@T1@7,anna,,2026-05-31,\n@@T1@7,ben,2026-06-01,,no\n"+
-		"04:A1,ben,,,\nx,@@T1@7,,,\ny,ben,,,perhaps\n"))
+	r, err := in.File(t.Context(), roster.Badges, strings.NewReader("badge,employee,from,to,remove\n@@T1@7,anna,,2026-05-31,\n@@T1@7,ben,2026-06-01,,no\n"+
+		"04:A1,ben,,,\nx,@@T1@7,,,\ny,ben,,,perhaps\n"), rosterfile.FileOptions{})
 	wantRefused(t, r, err, "line 4: invalid: badge", "line 5: invalid: employee", "line 6: invalid: remove")
 	if len(m.badges) != 2 || !m.badges[0].To.Equal(m.badges[1].From) || !m.badges[0].From.Equal(attendance.MinDate.Time()) {
 		t.Errorf("%+v: the second must begin when the first ends", m.badges)
 	}
-	r, err = in.CSV(t.Context(), roster.Assignments, strings.NewReader("employee,schedule,from,roster\nanna,office,2026-06-01,\nanna,shop,2026-06-01,planner\n"+
-		"anna,shop,2026-06-01,\nben,,2026-07-01,\nben,office,32.7.2026,\n"))
+	r, err = in.File(t.Context(), roster.Assignments, strings.NewReader("employee,schedule,from,roster\nanna,office,2026-06-01,\nanna,shop,2026-06-01,planner\n"+
+		"anna,shop,2026-06-01,\nben,,2026-07-01,\nben,office,32.7.2026,\n"), rosterfile.FileOptions{})
 	wantRefused(t, r, err, "line 4: the same entry is in line 2", "line 6: from")
 	if len(m.assignments) != 3 || m.assignments[2].Schedule != "" {
 		t.Errorf("%+v", m.assignments)
 	}
-	r, err = in.CSV(t.Context(), roster.Holidays, strings.NewReader("date|calendar|name|part\n2026-12-24|de|Heiligabend|second_half\n2026-12-25|de|Weihnachten|\n"+
-		"2026-12-26|de||\n2026-12-26|de|x|third\n"))
+	r, err = in.File(t.Context(), roster.Holidays, strings.NewReader("date|calendar|name|part\n2026-12-24|de|Heiligabend|second_half\n2026-12-25|de|Weihnachten|\n"+
+		"2026-12-26|de||\n2026-12-26|de|x|third\n"), rosterfile.FileOptions{})
 	wantRefused(t, r, err, "line 4: invalid: name", "line 5: invalid: part")
 	if m.holidays[0].Part != attendance.SecondHalf || m.holidays[1].Part != attendance.Full {
 		t.Errorf("%+v", m.holidays)
 	}
-	r, err = in.CSV(t.Context(), roster.Absences, strings.NewReader("employee,date,kind,id\nanna,2026-06-01,sick,1\nanna,2026-06-01,sick,1\nanna,2026-06-01,leave,2\n"))
+	r, err = in.File(t.Context(), roster.Absences, strings.NewReader("employee,date,kind,id\nanna,2026-06-01,sick,1\nanna,2026-06-01,sick,1\nanna,2026-06-01,leave,2\n"), rosterfile.FileOptions{})
 	wantRefused(t, r, err, "line 3: the same entry is in line 2")
 }
 
@@ -209,7 +209,7 @@ func TestEntriesInJSON(t *testing.T) {
 			t.Errorf("%s: %v, want %s", text, err, code)
 		}
 	}
-	if _, err := in.CSV(t.Context(), roster.Settings, strings.NewReader("zone\nUTC")); punch.CodeOf(err) != punch.UnsupportedMedia {
+	if _, err := in.File(t.Context(), roster.Settings, strings.NewReader("zone\nUTC"), rosterfile.FileOptions{}); punch.CodeOf(err) != punch.UnsupportedMedia {
 		t.Errorf("settings as a table: %v", err)
 	}
 }
@@ -222,7 +222,7 @@ func TestABoundedImportIsWholeOrNothing(t *testing.T) {
 		"employee,name,pin\na,A,1234\nb,B,\n": "", "employee,name\na,A\nb,B\nc,C\n": punch.TooLarge, "employee,name,pin\na,A,1234\nb,B,1234\n": punch.TooLarge,
 	} {
 		m.calls = 0
-		if r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader(text)); punch.CodeOf(err) != code || (m.calls == 0) != (err != nil) {
+		if r, err := in.File(t.Context(), roster.Employees, strings.NewReader(text), rosterfile.FileOptions{}); punch.CodeOf(err) != code || (m.calls == 0) != (err != nil) {
 			t.Errorf("%q: %s, %v after %d calls, want %q", text, &r, err, m.calls, code)
 		}
 	}
@@ -238,14 +238,14 @@ func TestAFailureNamesItsLines(t *testing.T) {
 	}
 	var told int64
 	in.Progress = func(n int64) { told = n }
-	if r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader(file.String())); err != nil || r.Created != 1005 || m.calls != 3 || told != int64(file.Len()) {
+	if r, err := in.File(t.Context(), roster.Employees, strings.NewReader(file.String()), rosterfile.FileOptions{}); err != nil || r.Created != 1005 || m.calls != 3 || told != int64(file.Len()) {
 		t.Fatalf("%s, %v, in %d calls, told %d bytes", &r, err, m.calls, told)
 	}
 	m.fail = errors.New("away")
-	if _, err := in.CSV(t.Context(), roster.Employees, strings.NewReader(file.String())); !errors.Is(err, m.fail) || !strings.Contains(err.Error(), "line 2 to line 501") {
+	if _, err := in.File(t.Context(), roster.Employees, strings.NewReader(file.String()), rosterfile.FileOptions{}); !errors.Is(err, m.fail) || !strings.Contains(err.Error(), "line 2 to line 501") {
 		t.Errorf("a database that is away: %v", err)
 	}
-	if _, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee\n")); err == nil || !strings.Contains(err.Error(), "the column name is missing") {
+	if _, err := in.File(t.Context(), roster.Employees, strings.NewReader("employee\n"), rosterfile.FileOptions{}); err == nil || !strings.Contains(err.Error(), "the column name is missing") {
 		t.Errorf("a file without a column: %v", err)
 	}
 }
@@ -278,7 +278,7 @@ func FuzzEmployees(f *testing.F) {
 	f.Add([]byte("sep=;\nemployee;name;active_from;pin\na;\"b;2026-01-01;12\r\n\r\na;b;x;1234"))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		m, in := mustImport(t)
-		r, err := in.CSV(context.Background(), roster.Employees, strings.NewReader(string(file)))
+		r, err := in.File(context.Background(), roster.Employees, strings.NewReader(string(file)), rosterfile.FileOptions{})
 		if err != nil {
 			return // the header is wrong
 		}

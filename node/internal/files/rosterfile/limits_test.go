@@ -13,7 +13,7 @@ import (
 func TestAnImportStopsAfterTooManyRefusals(t *testing.T) {
 	_, in := mustImport(t)
 	for bad, stops := range map[int]bool{1000: false, 5000: true} {
-		r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee;name\n"+strings.Repeat("a;b\n", 1+bad)))
+		r, err := in.File(t.Context(), roster.Employees, strings.NewReader("employee;name\n"+strings.Repeat("a;b\n", 1+bad)), rosterfile.FileOptions{})
 		if r.Created != 1 || len(r.Refused) != 1000 || (err != nil) != stops || (stops && !strings.Contains(err.Error(), "line 1003")) {
 			t.Errorf("%d bad lines: %s, %v; want 1 created and 1000 refused, and an error with the first unread line: %t", bad, &r, err, stops)
 		}
@@ -42,7 +42,7 @@ func TestWarningsBeyondTheLimitAreCounted(t *testing.T) {
 	for d := range attendance.Date(1200) {
 		lines = append(lines, "anna,"+d.String()+",leave")
 	}
-	r, err := in.CSV(t.Context(), roster.Absences, strings.NewReader(strings.Join(lines, "\n")))
+	r, err := in.File(t.Context(), roster.Absences, strings.NewReader(strings.Join(lines, "\n")), rosterfile.FileOptions{})
 	if want := "warnings: 1200, of which the first 1000 are listed"; err != nil || r.Created != 1200 || !strings.HasSuffix(r.String(), want) {
 		t.Errorf("%s, %v; want all created and %q", &r, err, want)
 	}

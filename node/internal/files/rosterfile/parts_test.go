@@ -53,8 +53,8 @@ func TestPartsOfDays(t *testing.T) {
 		{1, "Hours", "4.00 hours", "minutes240"},
 	} {
 		m, in := mustImport(t)
-		r, err := in.CSV(t.Context(), roster.Absences, strings.NewReader(
-			fmt.Sprintf("employee,kind,from,to,%s\na,leave,2026-07-01,2026-07-0%d,%s", c.header, c.dates, c.line)))
+		r, err := in.File(t.Context(), roster.Absences, strings.NewReader(
+			fmt.Sprintf("employee,kind,from,to,%s\na,leave,2026-07-01,2026-07-0%d,%s", c.header, c.dates, c.line)), rosterfile.FileOptions{})
 		var parts []string
 		for _, a := range m.absences {
 			parts = append(parts, fmt.Sprintf("%s%.0d", a.Part, a.Minutes))
@@ -91,7 +91,7 @@ func TestAnUnusedColumnThatDecidesStopsTheImport(t *testing.T) {
 		}
 		fmt.Fprintln(&file, "z,Z,leave,2026-07-01,"+c.last)
 		m, in := mustImport(t)
-		_, err := in.CSV(t.Context(), c.kind, strings.NewReader(file.String()))
+		_, err := in.File(t.Context(), c.kind, strings.NewReader(file.String()), rosterfile.FileOptions{})
 		fault := new(table.Error)
 		if errors.As(err, &fault); fault.Column != c.asked || (m.calls == 0) != (c.asked != "") {
 			t.Errorf("%+v: got %v after %d writes", c, err, m.calls)

@@ -25,7 +25,7 @@ func TestColumnsThatChangeALinesMeaning(t *testing.T) {
 	} {
 		t.Run(c.header, func(t *testing.T) {
 			_, in := mustImport(t)
-			r, err := in.CSV(t.Context(), c.kind, strings.NewReader(c.header+"\n"+c.good+"\n"+c.bad))
+			r, err := in.File(t.Context(), c.kind, strings.NewReader(c.header+"\n"+c.good+"\n"+c.bad), rosterfile.FileOptions{})
 			wantRefused(t, r, err, "line 3: invalid: "+c.reason)
 		})
 	}
@@ -33,8 +33,8 @@ func TestColumnsThatChangeALinesMeaning(t *testing.T) {
 
 func TestUnapprovedAbsencesAreSkipped(t *testing.T) {
 	m, in := mustImport(t)
-	r, err := in.CSV(t.Context(), roster.Absences, strings.NewReader("employee,date,kind,Status,remove\n"+
-		"a,2026-07-06,leave,Rejected,\na,2026-07-06,sick,Approved,\nb,2026-07-06,leave,Pendiente,\nc,2026-07-06,leave,Canceled,yes\n"))
+	r, err := in.File(t.Context(), roster.Absences, strings.NewReader("employee,date,kind,Status,remove\n"+
+		"a,2026-07-06,leave,Rejected,\na,2026-07-06,sick,Approved,\nb,2026-07-06,leave,Pendiente,\nc,2026-07-06,leave,Canceled,yes\n"), rosterfile.FileOptions{})
 	if err != nil || len(r.Skipped) != 2 || len(m.absences) != 2 || m.absences[0].Kind != "sick" || !m.absences[1].Remove {
 		t.Errorf("%s, %v, %+v; want the sickness and the removal", &r, err, m.absences)
 	}
@@ -57,7 +57,7 @@ func TestHolidaysOfSeveralRegionsAreNotMixed(t *testing.T) {
 func TestDryRunShowsDatesInTheEmployeesZone(t *testing.T) {
 	_, in := mustImport(t)
 	in.Change.DryRun = true
-	r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee,name,zone,active_from\na,A,Asia/Tokyo,2026-07-06\n"))
+	r, err := in.File(t.Context(), roster.Employees, strings.NewReader("employee,name,zone,active_from\na,A,Asia/Tokyo,2026-07-06\n"), rosterfile.FileOptions{})
 	if err != nil || !strings.HasSuffix(r.Planned[0], "from 2026-07-06") {
 		t.Errorf("%q, %v; want the date in the file", r.Planned, err)
 	}

@@ -87,7 +87,7 @@ func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
 func TestABalanceMayHaveItsSignBehindIt(t *testing.T) {
 	for _, text := range []string{"3.25-", "3:15 -", "(3.25)"} {
 		m, in := mustImport(t)
-		r, err := in.CSV(t.Context(), roster.Employees, strings.NewReader("employee,name,flexitime_from,flexitime_balance\na,A,2026-01-01,"+text))
+		r, err := in.File(t.Context(), roster.Employees, strings.NewReader("employee,name,flexitime_from,flexitime_balance\na,A,2026-01-01,"+text), rosterfile.FileOptions{})
 		if got := m.employees["a"].Flexitime.Value; got != -11700 {
 			t.Errorf("%q gives %d seconds (%v, %v), want -11700", text, got, r.Refused, err)
 		}
