@@ -19,9 +19,8 @@ const (
 
 const week = 7
 
-// Planner says which company's rota is edited, and whether past dates may change.
+// Planner edits a rota, and knows whether past dates may change.
 type Planner struct {
-	Company string
 	Today   attendance.Date
 	Rebuild bool // dates before today may change
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 	"go.opentelemetry.io/otel/metric/noop"
+	tracenoop "go.opentelemetry.io/otel/trace/noop"
 )
 
 func TestTheDistanceFollowsFailoversButNotLoad(t *testing.T) {
@@ -42,7 +43,7 @@ func TestANodeThatHasLostThePrimaryIsFarFromIt(t *testing.T) {
 	base.ConnConfig.DialFunc = func(context.Context, string, string) (net.Conn, error) { return nil, syscall.EHOSTUNREACH }
 	pool := PoolConfig{Size: 1, Opens: 1}
 	gs, err := Open(t.Context(), Config{Base: base, PostgreSQL: true, Writes: pool, Reads: pool, Control: pool},
-		Deps{Log: slog.New(slog.DiscardHandler), Meter: noop.NewMeterProvider()})
+		Deps{Log: slog.New(slog.DiscardHandler), Meter: noop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/exaring/otelpgx"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
@@ -35,9 +34,6 @@ type sqlTracer struct {
 }
 
 func newSQLTracer(cfg Config, addr address, deps Deps) *sqlTracer {
-	if deps.Tracer == nil { // Programs may leave it out, in which case otelpgx takes the global provider too.
-		deps.Tracer = otel.GetTracerProvider()
-	}
 	system := semconv.DBSystemNameCockroachDB
 	if cfg.PostgreSQL {
 		system = semconv.DBSystemNamePostgreSQL
