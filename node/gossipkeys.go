@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"log/slog"
 
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/region/gossip"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // closer closes the parts in the opposite order of their start.

@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/internal/store/lookback"
+	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
 )
 
 // rereadRevocations is how often all revocations are read instead of only the new ones, because a company that is migrated

@@ -24,7 +24,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/client/clienttest"
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )

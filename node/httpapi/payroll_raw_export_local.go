@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/internal/api/etag"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"github.com/punchclock/punchclock/node/internal/api/etag"
+	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 )
 
 // answerEditable is answerDerived for a resource whose changes accept If-Match.

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 	"github.com/punchclock/punchclock/region/gossip"
 )
 

@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/access/provider"
-	"github.com/punchclock/punchclock/node/internal/api/compression"
+	"github.com/punchclock/punchclock/node/internal/plumbing/compression"
 )
 
 // Config is what the pages need to know of a deployment.

@@ -73,7 +73,7 @@ var layers = []layer{
 	},
 	{
 		name: "the pages", packages: []string{"node/web/..."},
-		mayImport: []string{"node/internal/access/provider", "node/internal/api/compression"},
+		mayImport: []string{"node/internal/access/provider", "node/internal/plumbing/compression"},
 		reason:    "Pages call the API from a browser, so nothing of the node is in them.",
 	},
 	{
@@ -97,7 +97,7 @@ var layers = []layer{
 		name: "the check of tokens", packages: []string{"node/auth"},
 		mayImport: []string{
 			"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
-			"node/internal/store/lookback", "node/internal/store/readbatch",
+			"node/internal/plumbing/lookback", "node/internal/store/readbatch",
 		},
 		reason: "It lies on the path of a punch, which no rule of attendance may delay.",
 	},
@@ -118,11 +118,11 @@ var layers = []layer{
 		reason: "A device reaches a node only through its API.",
 	},
 	{
-		name: plumbing, packages: []string{"node/internal/atomicfile", "node/internal/routine", "node/internal/tempo", "tracing"}, standsApart: true,
+		name: plumbing, packages: []string{"node/internal/plumbing/atomicfile", "node/internal/plumbing/routine", "node/internal/plumbing/tempo", "tracing"}, standsApart: true,
 		reason: "Every layer imports the plumbing, so it depends on none.",
 	},
 	{
-		name: basics, packages: []string{"node/punch", "node/internal/company/zonetable", "node/certs", "region"}, standsApart: true,
+		name: basics, packages: []string{"node/punch", "node/internal/company/zonetable", "node/internal/plumbing/certs", "region"}, standsApart: true,
 		reason: "The domain's packages are leaves.",
 	},
 	{

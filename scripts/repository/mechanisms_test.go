@@ -16,7 +16,7 @@ func nodeSources(t *testing.T) []sourceFile {
 	t.Helper()
 	return slices.DeleteFunc(slices.Clone(sources(t)), func(f sourceFile) bool {
 		return f.test || f.generated || !matches([]string{"node/..."}, f.pkg) ||
-			matches([]string{"node/lab/...", "node/internal/testkit/...", "node/internal/routine"}, f.pkg)
+			matches([]string{"node/lab/...", "node/internal/testkit/...", "node/internal/plumbing/routine"}, f.pkg)
 	})
 }
 

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
 // devCACommand is `punchclock dev-ca`.

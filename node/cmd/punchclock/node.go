@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/overload/reserve"
-	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/tracing"
 )
 

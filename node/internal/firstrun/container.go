@@ -10,7 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/punchclock/punchclock/node/config"
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
 // containerAddr is where a node listens inside its container. The engine decides who can reach it.

@@ -15,7 +15,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
 // LocalDatabase is where Debian's PostgreSQL listens. It identifies a client by its system account.

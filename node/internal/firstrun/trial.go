@@ -15,8 +15,8 @@ import (
 	"github.com/gofrs/flock"
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // The files of a trial, beside its settings.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // replicationEvery is the pause between two checks of replication, and the timeout of each check. Prometheus scrapes less

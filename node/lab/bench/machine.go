@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // machine says where a part ran and what else ran there.

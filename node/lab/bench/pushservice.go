@@ -19,7 +19,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 

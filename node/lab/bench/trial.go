@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.

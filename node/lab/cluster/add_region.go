@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
 // drainTimeout is the time in which a database server must be gone after its decommissioning, on a busy machine.

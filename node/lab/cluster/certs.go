@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/punchclock/punchclock/node/certs"
 	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
 // The roles of the database; see node/crdb.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // oneNode is the smallest cluster of stand-ins.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // decommission lets the database move the replicas of a region's servers to the other regions, and forget the servers.

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/executable"
 )
 

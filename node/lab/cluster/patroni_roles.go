@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // Roles names the regions of the engine Patroni that have a role.

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // command describes how to start a child process.

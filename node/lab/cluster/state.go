@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
-	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 )
 
 // State describes a running cluster to scripts, to Terraform and to the lab's commands. It is a JSON file.

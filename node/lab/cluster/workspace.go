@@ -10,7 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
 // workspace belongs to all processes of one cluster: a folder for data and logs, the thread that starts the processes,

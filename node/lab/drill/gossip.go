@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 

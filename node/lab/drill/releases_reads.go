@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // readPatience covers a refusal under load, an export that first folds for 20 s, and the 5 s in which a revocation spreads.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // waitForFile returns a file's text when done accepts it.

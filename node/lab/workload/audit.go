@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // check looks for violations in one company. An error means that it could not read what it compares.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // change is an entry of a company's feed, or the body of a webhook's delivery.

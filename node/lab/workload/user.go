@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // user sends the requests of one journey.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/store/lookback"
+	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
 	"github.com/punchclock/punchclock/region"
 )
 

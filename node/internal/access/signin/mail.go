@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/enrol"
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

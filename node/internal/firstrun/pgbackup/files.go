@@ -13,8 +13,8 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
 var backupFile = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.(dump|settings\.tar)(\.age)?$`)

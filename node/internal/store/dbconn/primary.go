@@ -12,7 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // ErrNotPrimary says that a statement was not sent, because its server is a standby or has been replaced as the primary.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 

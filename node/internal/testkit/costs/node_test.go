@@ -23,7 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
-	"github.com/punchclock/punchclock/node/internal/tempo"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"

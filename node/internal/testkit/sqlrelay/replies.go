@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // GlobalCommitWait is how long CockroachDB lets a transaction wait after it has written a GLOBAL table, with the lead that

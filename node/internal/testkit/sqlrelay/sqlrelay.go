@@ -21,7 +21,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"github.com/punchclock/punchclock/node/certs"
+	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
 // Variable holds a Config as JSON, which puts a relay in front of every single PostgreSQL server of the lab.

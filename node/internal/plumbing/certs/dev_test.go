@@ -148,7 +148,7 @@ func TestDevIsChecked(t *testing.T) {
 		"no region":       {Deployment: "x", DatabaseHosts: []string{"h"}, Life: time.Hour},
 		"no host":         {Deployment: "x", Regions: []string{"a"}, Life: time.Hour},
 		"a bad name":      {Deployment: "X Y", Regions: []string{"a"}, DatabaseHosts: []string{"h"}, Life: time.Hour},
-		"a region's path": {Deployment: "x", Regions: []string{"../a"}, DatabaseHosts: []string{"h"}, Life: time.Hour},
+		"a region's path": {Deployment: "x", Regions: []string{"../../../a"}, DatabaseHosts: []string{"h"}, Life: time.Hour},
 	} {
 		dir := filepath.Join(t.TempDir(), "d")
 		if err := Dir(dir).Make(dev); err == nil {

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
 // Dev describes the certificates of a development cluster.
