@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // TestMain gives this host an old table of time zones: Mexico City changes its clocks there as Chicago does. No day may

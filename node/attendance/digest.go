@@ -9,8 +9,8 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // digest is the first 128 bits of a SHA-256 hash.

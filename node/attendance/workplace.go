@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/days/sitesource"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // These are the limits of a Workplace. The JSON of the whole Settings, including the Workplace, must also fit into

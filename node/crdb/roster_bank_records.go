@@ -14,7 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // This file writes the two records that banked overtime has: what a closed run has paid out, and what retention has carried

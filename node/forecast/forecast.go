@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Count is how many punches arrived in one minute of last week.

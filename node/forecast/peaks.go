@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Peak is a time in which many punches are expected.

@@ -17,9 +17,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // maxFilePunches keeps a response to a few megabytes. It is enough for a month of 200 people who also punch their lunch

@@ -12,8 +12,8 @@ import (
 	"unicode/utf16"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 func mustZone(tb testing.TB, name string) *time.Location {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // records reads a row, which in a timecard holds any number of punches.

@@ -103,18 +103,18 @@ func TestPackagesWithGoroutinesLookForLeaks(t *testing.T) {
 func TestTimeZonesHaveOneSource(t *testing.T) {
 	enterRoot(t)
 	for _, f := range sources(t) {
-		if f.pkg == "node/zone" || f.pkg == "node/internal/company/zonetable" {
+		if f.pkg == "node/internal/zone" || f.pkg == "node/internal/zone/zonetable" {
 			continue
 		}
 		for _, spec := range f.ast.Imports {
 			if spec.Path.Value == `"time/tzdata"` {
-				t.Errorf("%s: time/tzdata is used only where the host has no table. Use node/zone.", f.at(spec.Pos()))
+				t.Errorf("%s: time/tzdata is used only where the host has no table. Use node/internal/zone.", f.at(spec.Pos()))
 			}
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
 			if s, ok := n.(*ast.SelectorExpr); ok && strings.HasPrefix(s.Sel.Name, "LoadLocation") {
 				if x, ok := s.X.(*ast.Ident); ok && x.Name == "time" {
-					t.Errorf("%s: time.%s prefers the host's table of time zones. Use node/zone.", f.at(n.Pos()), s.Sel.Name)
+					t.Errorf("%s: time.%s prefers the host's table of time zones. Use node/internal/zone.", f.at(n.Pos()), s.Sel.Name)
 				}
 			}
 			return true

@@ -122,11 +122,11 @@ var layers = []layer{
 		reason: "Every layer imports the plumbing, so it depends on none.",
 	},
 	{
-		name: basics, packages: []string{"node/punch", "node/internal/company/zonetable", "node/internal/plumbing/certs", "region"}, standsApart: true,
+		name: basics, packages: []string{"node/punch", "node/internal/zone/zonetable", "node/internal/plumbing/certs", "region"}, standsApart: true,
 		reason: "The domain's packages are leaves.",
 	},
 	{
-		name: basics, packages: []string{"node/zone"}, mayImport: []string{"node/internal/company/zonetable"}, standsApart: true,
+		name: basics, packages: []string{"node/internal/zone"}, mayImport: []string{"node/internal/zone/zonetable"}, standsApart: true,
 		reason: "It only gives out the current time zone table.",
 	},
 	{
@@ -191,7 +191,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	enterRoot(t)
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
-		"node/punch":                {"node/attendance", "node/admission", "node/zone"},
+		"node/punch":                {"node/attendance", "node/admission", "node/internal/zone"},
 		"node/auth":                 {"node/attendance", "node/timesheet"},
 		"region":                    {"node/punch"},
 		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},

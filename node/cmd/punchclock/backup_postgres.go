@@ -19,7 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/firstrun/pgbackup"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // onPostgres reports whether the database is PostgreSQL. Without a URL it is the one that init uses. If the server cannot be

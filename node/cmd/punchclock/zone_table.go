@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"github.com/punchclock/punchclock/node/internal/company/zonetable"
 	"github.com/punchclock/punchclock/node/internal/status"
+	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // zoneTableFlag is --zone-table. Every command has it, because many of them calculate days or read local times.

@@ -2,8 +2,8 @@ package change
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // CompanyZone corrects the time zone with which a company was created. New punches are stamped with the new zone, and

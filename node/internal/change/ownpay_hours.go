@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/direction"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/timesheet"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // NeedsHours is the error with which Decide asks for the Facts.Hours of an employee, because the change touches the

@@ -7,9 +7,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // ImportedShifts imports the shifts of dates, as drafts if the company plans in drafts. A person's date may occur only

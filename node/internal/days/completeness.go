@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // MaxOutstanding limits the sources that a Completeness lists. GET /v1/sources lists all of them.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/config"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 const (

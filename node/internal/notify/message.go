@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Message is an e-mail in plain text.

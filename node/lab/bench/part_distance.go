@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/sample"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // farthest is the lab's round trip between its first and its last region, in seconds.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Each journey has its own employees, so that no journey can make another one's write invalid.

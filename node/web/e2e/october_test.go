@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // octoberCompany is a new company that sets itself up and closes October 2026. Its work and its pay are in two files, which

@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // restaurantFiles begins the names of a fortnight's work and of its pay, which paytest holds to its calculator.

@@ -13,8 +13,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/roster"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // MaxPeople is how many people a preview covers.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Reach is how many dates can lie between a punch's work date and the date in its id. The device's clock, the time zone and

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 func TestLocalTimes(t *testing.T) {

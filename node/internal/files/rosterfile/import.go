@@ -21,10 +21,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/spreadsheet"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // Columns are the columns of the tables. An entry in JSON has them as members.

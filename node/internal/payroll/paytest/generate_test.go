@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // Each step in this file makes a random change both to the calculator's inputs and, through the API, to the node's.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // The browser tests of an office and a factory enter the work in testdata, and compare their exports with the files of pay

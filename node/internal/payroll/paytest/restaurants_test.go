@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // The browser test of the restaurant group enters the same work, and compares its export with the same file. Its

@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // EmployeeView is what a link shows of one employee. It and the types below are an allowlist, so that a field that is added

@@ -15,8 +15,8 @@ import (
 	"go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/zone"
 )
 
 // queue is where the handler puts a punch before it answers. Put returns when the queue has acknowledged the message.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/zone"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 type request struct {

@@ -9,7 +9,7 @@ package zone
 import (
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // Version returns the release of the IANA time zone database in the table, such as 2026a.

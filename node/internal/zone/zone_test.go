@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // TestMain gives this machine a false table of its own: Berlin has the rules of Tokyo there, and Mars/Base exists.

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/company/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 func main() {
