@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // Store is the database of companies.

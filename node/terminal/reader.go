@@ -12,8 +12,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/spreadsheet"
 )

@@ -130,11 +130,11 @@ var layers = []layer{
 		reason: "It only gives out the current time zone table.",
 	},
 	{
-		name: basics, packages: []string{"node/internal/access/bearer", "node/internal/company/state", "node/internal/usertext"},
+		name: basics, packages: []string{"node/internal/access/bearer", "node/internal/company/state", "node/internal/text/usertext"},
 		reason: "Nearly every layer imports the basics, so they depend on none.",
 	},
 	{
-		name: calculation, packages: []string{"node/attendance", "node/internal/days/sitesource", "node/internal/people/names"},
+		name: calculation, packages: []string{"node/attendance", "node/internal/text/sitesource", "node/internal/text/names"},
 		mayImport: []string{calculation},
 		reason:    "A day is a pure function of punches and rules, which a verifier must be able to compute again.",
 	},

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // sealChecks is the part of `punchclock attendance check` that compares rows with their seals.

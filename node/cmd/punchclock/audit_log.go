@@ -12,8 +12,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change/history"
-	"github.com/punchclock/punchclock/node/internal/people/names"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/names"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
 // auditLogCommand is `punchclock audit-log`.

@@ -17,8 +17,8 @@ import (
 	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/firstrun/pgbackup"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // isPath reports whether --from is a file path, which means a backup of PostgreSQL. Backups of CockroachDB have URIs.

@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
 // reviewsCommand is `punchclock company reviews`.

@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
 type listAPIKeysCommand struct {

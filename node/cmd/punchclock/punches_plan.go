@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // sourceCommand is `punchclock source`.

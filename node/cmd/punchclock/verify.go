@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/report"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // verifyCommand is `punchclock verify`.

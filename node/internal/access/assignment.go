@@ -5,7 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

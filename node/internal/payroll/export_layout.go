@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/correction"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/sitesource"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 )
 
 // ownSites returns a test for the sites that a fold of the statement can read: those that the person's plan and schedules

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/language"
 
 	"github.com/punchclock/punchclock/node/internal/days/summary"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -10,7 +10,7 @@ const most = 60; // buttons at once; a larger company searches
 
 const label = (person: Person): string => person.name || person.employee;
 
-// The letters that have no accent to remove, as in node/internal/people/names.
+// The letters that have no accent to remove, as in node/internal/text/names.
 const spellings: Record<string, string> = {
   ß: "ss",
   æ: "ae",

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

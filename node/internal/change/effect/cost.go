@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/timesheet"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/days/summary"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // shownColumn is a column that a preview shows, with its name for a terminal. In the name, %s is the part after the column's colon.

@@ -17,7 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/internal/usertext"
+	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
 // Format names the layout of the file.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // maxHeadingLines allows a title, weekdays, dates, and a line with "Start" and "End".

@@ -15,7 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/people/names"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"
 )

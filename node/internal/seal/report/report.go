@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/people/names"
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // ErrPartly means that a file is as it was sealed, but that not all of its hours could be checked.
