@@ -9,9 +9,9 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/listener"
 	"github.com/punchclock/punchclock/node/peer"

@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/console"
@@ -25,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/routing"

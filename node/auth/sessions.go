@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/overload/readbatch"
 	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
-	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

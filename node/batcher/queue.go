@@ -1,6 +1,6 @@
 package batcher
 
-import "github.com/punchclock/punchclock/node/fair"
+import "github.com/punchclock/punchclock/node/internal/overload/fair"
 
 // queue is what waits for a home: the punches of people, and those of outboxes. The batcher's lock guards it.
 type queue struct {

@@ -13,8 +13,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/client/clienttest"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store/readbatch"
+	"github.com/punchclock/punchclock/node/internal/overload/readbatch"
 	"github.com/punchclock/punchclock/region"
 )
 

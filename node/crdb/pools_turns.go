@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 )
 
 // The subtotals of a person's balances are among that person's documents. They are a cache that readers check and renew,

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/overload/readbatch"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/store/readbatch"
 )
 
 // visitBatcher lets concurrent visits share their statements.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Gate is the node's admission control, which node/admission/DESIGN.md describes. Enter blocks until it is the turn of a
+// Gate is the node's admission control, which node/internal/overload/admission/DESIGN.md describes. Enter blocks until it is the turn of a
 // request with n items, or refuses the request.
 type Gate interface {
 	Enter(class admission.Class, company string, n int) (retryAfter time.Duration, ok bool)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

@@ -12,7 +12,7 @@ import (
 
 // connections tracks a server's connections in order to bound their number. At the limit, a new connection evicts the one
 // that has been idle longest, and is refused if none is idle. A connection with a request in flight is never evicted. See
-// "Idle connections" in node/admission/DESIGN.md.
+// "Idle connections" in node/internal/overload/admission/DESIGN.md.
 type connections struct {
 	limit int                      // most connections; 0 for no limit
 	admit func(source string) bool // whether a new connection may enter now; nil for always

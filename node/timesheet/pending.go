@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 const (

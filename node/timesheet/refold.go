@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/days/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 )
 
 // mostDates bounds the days that one transaction folds, summed over its employees. CockroachDB needs about a second to

@@ -86,7 +86,7 @@ var layers = []layer{
 		reason: "Connections know no tables.",
 	},
 	{
-		name: gate, packages: []string{"node/admission", "node/fair", "node/peer/peerpb"},
+		name: gate, packages: []string{"node/internal/overload/admission", "node/internal/overload/fair", "node/peer/peerpb"},
 		reason: "A refusal is decided before anything is known about the request.",
 	},
 	{
@@ -97,7 +97,7 @@ var layers = []layer{
 		name: "the check of tokens", packages: []string{"node/auth"},
 		mayImport: []string{
 			"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
-			"node/internal/plumbing/lookback", "node/internal/store/readbatch",
+			"node/internal/plumbing/lookback", "node/internal/overload/readbatch",
 		},
 		reason: "It lies on the path of a punch, which no rule of attendance may delay.",
 	},
@@ -191,14 +191,14 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	enterRoot(t)
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
-		"node/punch":                {"node/attendance", "node/admission", "node/internal/zone"},
+		"node/punch":                {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
 		"node/auth":                 {"node/attendance", "node/timesheet"},
 		"region":                    {"node/punch"},
 		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
 		"node/httpapi":              {"node/dispatch", "node/web"},
-		"node/crdb":                 {"node/httpapi", "node/admission", "region/gossip"},
+		"node/crdb":                 {"node/httpapi", "node/internal/overload/admission", "region/gossip"},
 		"node/internal/change":      {"node/crdb", "node/httpapi"},
 		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},
 		"node/client":               {"node/httpapi", "node/attendance"},

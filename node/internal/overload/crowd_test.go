@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

@@ -11,9 +11,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/internal/overload"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/admission"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/zone"

@@ -13,11 +13,11 @@ import (
 
 	"go.opentelemetry.io/otel/metric"
 
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/seal"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

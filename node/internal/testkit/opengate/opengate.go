@@ -4,7 +4,7 @@ package opengate
 import (
 	"time"
 
-	"github.com/punchclock/punchclock/node/admission"
+	"github.com/punchclock/punchclock/node/internal/overload/admission"
 )
 
 // Open admits everything.

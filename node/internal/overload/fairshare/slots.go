@@ -1,6 +1,6 @@
 // Package fairshare shares a node's scarce resources between companies, so that a busy company delays its own requests
 // rather than those of others. It keeps no state for an idle company. It is not for punches, whose queues are in
-// node/fair.
+// node/internal/overload/fair.
 package fairshare
 
 import (

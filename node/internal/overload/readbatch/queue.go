@@ -4,8 +4,8 @@ import (
 	"context"
 	"sync"
 
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 // Queue coalesces reads: all queries of type Q that arrive before a batch starts share its one result of type R. Its user

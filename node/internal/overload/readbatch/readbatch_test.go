@@ -13,9 +13,9 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
-	"github.com/punchclock/punchclock/node/internal/store/fairshare"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
