@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // ImportAnswers implements rosterfile.Store.

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
-	"github.com/punchclock/punchclock/node/spreadsheet"
+	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 )
 
 // USBColumns is the order in which terminals write ATTLOG files to a USB stick. The skipped column is the terminal's number.

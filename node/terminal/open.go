@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/spreadsheet"
 )
 
 // These limits bound a file. Each is at least twenty times what a large terminal can store.

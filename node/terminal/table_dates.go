@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // openTimesInDates opens a table that lacks columns of times, because its columns of dates have the times too. It returns nil for

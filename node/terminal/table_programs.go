@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // These patterns recognise the beginnings of Toast's and Square's American exports, which put the month first. A file

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // doubtsAbout returns the lines that a program's import warns of or refuses.

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // importFlags are the flags of every command that imports a table.

@@ -6,7 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
-	"github.com/punchclock/punchclock/node/internal/files/xlsx"
+	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 )
 
 // attendanceFields are the columns of the attendance report, before those for each kind of leave.

@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/summary"
-	"github.com/punchclock/punchclock/node/internal/files/xlsx"
+	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // WriteCSV writes the rows of a report. A person who lacks a rate is marked, and gets a row even if nothing of hers has a cost.

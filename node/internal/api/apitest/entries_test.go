@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/xlsx"
+	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 )
 
 // entry is a way for a change to reach the roster.

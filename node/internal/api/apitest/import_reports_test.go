@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // officeShop has Anna and Ben, who work from 09:00 to 18:00 on every day, and whose lunch from 12:00 to 13:00 is deducted.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // The figures of a balance that are not stored.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // measures are the columns of one type of leave, each with the words that mark it in a header. The first match counts, so

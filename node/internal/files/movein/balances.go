@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 const kindTopic = "leave_kind"

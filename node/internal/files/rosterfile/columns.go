@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/roster"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // kindsByName holds the standard kinds of absence by the folded names under which the web pages and exports show them.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/files/table"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 var write = flag.Bool("write", false, "write the generated lists of the documentation instead of comparing them")

@@ -1,5 +1,5 @@
 // Package spreadsheet reads text files line by line, and names the columns that a table must and may have. It finds no headers
-// and reads no workbooks, which node/internal/files/table does.
+// and reads no workbooks, which node/internal/table does.
 package spreadsheet
 
 import (
