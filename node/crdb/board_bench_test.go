@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // BenchmarkBoard reads a board of 50,000 employees with the statistics of the day before, as in each rush.

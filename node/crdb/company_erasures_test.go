@@ -12,8 +12,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/internal/days/correction"
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/timesheet"

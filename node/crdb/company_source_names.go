@@ -3,8 +3,8 @@ package crdb
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // sourceNamesDocument maps the ids of kiosks and terminals, which cannot have spaces or accents, to display names.

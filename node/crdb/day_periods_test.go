@@ -3,7 +3,7 @@ package crdb
 import (
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 )
 
 func TestReopeningAPeriodQueuesItsDatesInTheSameTransaction(t *testing.T) {

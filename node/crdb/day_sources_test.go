@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // office returns a company in which anna has a shift on each date, from 08:00 to 17:00 in Berlin.

@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/day/direction"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 func theConsoleFindsDrillsAndCanaries(t *testing.T, s *testStore) {

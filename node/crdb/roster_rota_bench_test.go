@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // chain stores a company with teams of ten and sites of fifty. Everyone has four weeks of shifts, a twentieth of them at the

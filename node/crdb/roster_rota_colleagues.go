@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/rota"
 )
 

@@ -14,11 +14,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/overload/readbatch"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // VisitQuery says which employee opens the phone page, and which versions of its parts the phone has cached.

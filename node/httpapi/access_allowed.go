@@ -3,8 +3,8 @@ package httpapi
 import (
 	"maps"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // allowed reads what package change must know in order to say what the caller may do with the people of a response. For most

@@ -9,8 +9,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/punch"
 )

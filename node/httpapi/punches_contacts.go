@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

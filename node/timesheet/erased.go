@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 )
 
 // Anonymous reduces the document of a change to its totals, for an employee who is being erased. The argument employee

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // settingsEdit is the rosterfile.Store of a command that edits only a part of the settings. It uses nothing of the imported

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // Grants, sessions and tokens store a manager's limit as one text, in their field Team. A limit to one team is that team's name.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 func FuzzAnAssignmentCoversExactlyItsPeople(f *testing.F) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 func TestWhosePhoneASiteManagerReplaces(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/days/correction"
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"

@@ -2,7 +2,7 @@ package change
 
 import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/days/correction"
+	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/roster"

@@ -8,7 +8,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

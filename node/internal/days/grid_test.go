@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/day/direction"
 )
 
 // The kinds of reminders. They are derived from a day, and are sent at once or not at all.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/day/direction"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 )
 

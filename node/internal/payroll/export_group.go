@@ -3,7 +3,7 @@ package payroll
 import (
 	"slices"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 // Languages are the languages of the workbook.

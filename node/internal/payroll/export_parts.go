@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 // These columns name a site or a job. A layout with any of siteFields splits each person's hours by site, and a layout with

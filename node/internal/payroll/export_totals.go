@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 )

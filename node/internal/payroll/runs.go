@@ -8,7 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 )
 
 // A run is stored, as a timesheet.Period, only once it is declared or closed. All other runs are computed from the

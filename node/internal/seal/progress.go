@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/days/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 )
 
 // Progress records how many of a period's entries have been appended. It is stored in the transaction that appends them, so

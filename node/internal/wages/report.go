@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 )
 

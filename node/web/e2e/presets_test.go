@@ -12,7 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 // presetMonth is a company that accepts every default of the guide, and then works an ordinary month.

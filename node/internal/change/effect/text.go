@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/days/summary"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/board"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // baseline is what must be added to a tally to give the counts. It holds only for one run and one version of the roster.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/direction"
+	"github.com/punchclock/punchclock/node/internal/day/direction"
 )
 
 // Unsettled says what can still change the days of a period after the boundary of its last date.
