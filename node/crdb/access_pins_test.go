@@ -6,8 +6,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // A missing row means no PIN, no leaving date and no team limit, so these reads must find rows that are not carried yet.

@@ -7,8 +7,8 @@ import (
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestRightsComeFromTheActorAlone(t *testing.T) {

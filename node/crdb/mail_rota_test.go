@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 const absenceHeader = "employee,date,kind,part,remove\n"

@@ -9,7 +9,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestAReturnerHasNoAccessMeanwhileAndReadsBackWhole(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestRosterWarnsOfUnknownNames(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestNamesSortAndMatchWithoutCaseAndAccents(t *testing.T) {

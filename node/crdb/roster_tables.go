@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // column is a column of a table of the roster.

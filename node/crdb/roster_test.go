@@ -10,10 +10,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // rosterOf imports into a company as the operator's role does.

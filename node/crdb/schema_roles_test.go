@@ -17,11 +17,11 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -12,9 +12,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // describeCaller answers GET /v1/session. The response grants nothing and must not fail when the database does, so it shows

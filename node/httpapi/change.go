@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/region"
 )
 

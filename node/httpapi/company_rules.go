@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // listPresets answers GET /v1/presets. As the API document says, it lists some presets only with the parameter all.

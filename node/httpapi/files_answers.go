@@ -4,10 +4,10 @@ import (
 	"net/http"
 
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 type wireImportAnswers struct {

@@ -7,8 +7,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func (a *API) movingIn(read movein.Method) handler {

@@ -7,8 +7,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
 )
 

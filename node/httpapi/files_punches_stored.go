@@ -13,10 +13,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/region"
 )
 

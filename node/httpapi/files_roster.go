@@ -18,9 +18,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/tracing"
 )
 

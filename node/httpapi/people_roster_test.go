@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // employees returns the ids on the roster.

@@ -6,9 +6,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // offering returns a handler that changes the offer named in the path. translate turns the request into the change.

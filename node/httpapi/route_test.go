@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestTheTableOfRightsListsEachRouteOnce(t *testing.T) {

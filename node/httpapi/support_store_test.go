@@ -24,11 +24,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )

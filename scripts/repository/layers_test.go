@@ -194,7 +194,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/punch":                {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
 		"node/auth":                 {"node/attendance", "node/timesheet"},
 		"region":                    {"node/punch"},
-		"node/attendance":           {"node/timesheet", "node/roster", "node/crdb"},
+		"node/attendance":           {"node/timesheet", "node/internal/people/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
 		"node/httpapi":              {"node/dispatch", "node/web"},

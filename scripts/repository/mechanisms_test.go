@@ -66,7 +66,7 @@ var startOwnGoroutines = []string{
 func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if !matches([]string{"node/httpapi", "node/crdb", "node/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
+		if !matches([]string{"node/httpapi", "node/crdb", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {

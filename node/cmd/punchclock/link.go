@@ -13,9 +13,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // linkCommand is `punchclock link`.

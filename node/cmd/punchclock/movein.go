@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/files/movein"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // rotaCommand is `punchclock rota`.

@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rezone"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )

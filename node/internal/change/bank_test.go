@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // bankingSettings returns a version of the settings that banks overtime at a ratio. With the ratio 0 it has no bank.

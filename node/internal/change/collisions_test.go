@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // collidingCompany has Ben with an address, the badge 106 and the former badge 105. Zelda was erased.

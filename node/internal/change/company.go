@@ -10,10 +10,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // Holidays imports holidays. Unlike a rule, a holiday may be added for a past date without a rebuild, because it only

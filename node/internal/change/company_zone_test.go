@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestChangingACompanysZone(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // derive calls one of the functions in this file for each changed record. The function adds the consequences to the plan:

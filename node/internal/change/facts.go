@@ -19,10 +19,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

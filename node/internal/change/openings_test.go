@@ -6,8 +6,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestAnOpeningBalanceIsStoredOnce(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/history"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

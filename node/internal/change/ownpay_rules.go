@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // NeedsColleagues is the error with which Decide asks for an entry of Facts.Colleagues: what applies on a date to the

@@ -12,10 +12,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // StoredPerson is a stored employee. Grant has the person's roles without their limit to teams or sites, for rules that

@@ -7,8 +7,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // posts reports whether an entry sets a person's postings, which are her site and her jobs from a date on.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // ImportedShifts imports the shifts of dates, as drafts if the company plans in drafts. A person's date may occur only

@@ -7,9 +7,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // MaxRateEdits bounds how long one change of rates holds the company's lock.

@@ -4,8 +4,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // The first and last dates of employments and of badges are stored as instants, namely midnight in the person's time zone.

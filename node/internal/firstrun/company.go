@@ -16,8 +16,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // firstOwner is the id of the person who runs init. It is also their name until the set-up guide in the browser replaces

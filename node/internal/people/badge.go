@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // Handover gives a badge to an employee, or takes it back.

@@ -20,8 +20,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	changes "github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 var seeds = flag.Int("seeds", 4, "how many seeds each random test tries")

@@ -11,10 +11,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // MaxPeople is how many people a preview covers.

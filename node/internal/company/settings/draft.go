@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // Draft is a change that is not stored yet. Each entry replaces the stored one with the same key.

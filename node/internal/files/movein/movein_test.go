@@ -10,9 +10,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // cafe is a company that accepts every entry.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // maxAbsenceDays bounds the dates that one line may cover. It allows three years of parental leave.

@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // heapCap is a third of what an upload may take, because the tests' files have a quarter of the largest size.

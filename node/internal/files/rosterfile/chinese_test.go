@@ -7,7 +7,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestChineseFilesNeedNoOptions(t *testing.T) {

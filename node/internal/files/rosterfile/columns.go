@@ -4,8 +4,8 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // column describes a column by the headers that people give it in English, German, Spanish and Chinese. usual and fallback

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/testkit/manual"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 //go:generate go test -run TheHeadersInTheManual . -write

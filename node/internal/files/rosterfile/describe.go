@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // describe shows an entry as it was understood, so that a person can check names and dates in a dry run. days is the

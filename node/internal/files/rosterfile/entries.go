@@ -10,9 +10,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func (in Import) badge(r row) (b roster.Badge, err error) {

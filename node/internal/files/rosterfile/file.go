@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // FileOptions supply what cannot be told from the file itself.

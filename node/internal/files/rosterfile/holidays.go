@@ -14,8 +14,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // maxListedHolidays bounds the dates that a dry run lists. It is about ten years of China's calendar.

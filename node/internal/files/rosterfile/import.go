@@ -18,13 +18,13 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // Columns are the columns of the tables. An entry in JSON has them as members.

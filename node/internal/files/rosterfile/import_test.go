@@ -14,10 +14,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // memory is a Store that keeps entries by their key and does not compare them. The tests of node/crdb do.

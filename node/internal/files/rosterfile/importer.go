@@ -8,9 +8,9 @@ import (
 	"fmt"
 
 	"github.com/punchclock/punchclock/node/internal/files/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // skipped is the reason why a line needs no import. It is not a fault.

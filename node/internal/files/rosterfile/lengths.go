@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 // lengthCheck compares the number of days that a file states for an absence with the working days that its dates cover here.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestAnImportStopsAfterTooManyRefusals(t *testing.T) {

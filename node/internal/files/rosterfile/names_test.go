@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/roster"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
 func TestAListOfNamesGetsIDsAndAPreviewWithoutPINs(t *testing.T) {

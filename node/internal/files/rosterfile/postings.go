@@ -3,9 +3,9 @@ package rosterfile
 import (
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // withPostings adds the columns for sites and jobs if the company has any. For other companies a column such as

@@ -10,10 +10,10 @@ import (
 	"sync"
 
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // resolver turns the names that people write into employee ids and kinds of absence. It reads each list from the store

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // sortedRows applies what the sorting columns of a file say to its rows.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {

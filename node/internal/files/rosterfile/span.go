@@ -7,8 +7,8 @@ import (
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/roster"
 	"github.com/punchclock/punchclock/tracing"
 )
 

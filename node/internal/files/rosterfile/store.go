@@ -7,9 +7,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // Store is the database as an import needs it.

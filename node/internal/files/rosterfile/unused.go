@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 var (

@@ -9,9 +9,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/roster"
 )
 
 // MaxWarnings bounds the warnings that a Result lists. Further ones are only counted.
