@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 // TestAnOperatorNeedsNoIdentityProvider uses a token that was made before the identity provider went away, and that it has

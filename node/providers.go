@@ -3,8 +3,8 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/dispatch"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )
 
 // accessEvents says what a transaction does to each of some people.

@@ -11,7 +11,7 @@ import (
 	"github.com/go-json-experiment/json"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

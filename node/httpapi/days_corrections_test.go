@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/timesheet"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 func TestAHistoryIsReadInPages(t *testing.T) {

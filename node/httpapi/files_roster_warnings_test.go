@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 func TestTheRosterWarnsOfAnUnknownEmployee(t *testing.T) {

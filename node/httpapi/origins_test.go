@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 func TestPagesOfTheDeploymentAloneMayCallFromABrowser(t *testing.T) {

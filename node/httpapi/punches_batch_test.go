@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 func TestTheSenderComesFromTheCredential(t *testing.T) {

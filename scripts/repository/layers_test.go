@@ -48,7 +48,7 @@ var layers = []layer{
 	{
 		name: lab, packages: []string{"node/lab/...", "node/cmd/punchclock-lab"},
 		mayImport: []string{
-			lab, independent, devices, "the audit", "node/adminapi", "node/auth", "node/config", "node/enrol",
+			lab, independent, devices, "the audit", "node/adminapi", "node/internal/access/auth", "node/config", "node/internal/access/enrol",
 			"node/internal/access/signin", "node/internal/store/compact", "node/internal/store/statements",
 			"node/internal/store/storedrules", "node/internal/testkit/sqlrelay", "tracing/monitoring",
 		},
@@ -62,13 +62,13 @@ var layers = []layer{
 		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/companies", "node/internal/firstrun/..."},
 		mayImport: []string{
 			"the assembly", "the API", "the pages", "the store", connections, rules, calculation, punchPath, gate, cluster, devices,
-			"node/auth", "region/...",
+			"node/internal/access/auth", "region/...",
 		},
 		reason: "The product never imports the lab or the test kit.",
 	},
 	{
 		name: "the API", packages: []string{"node/httpapi"},
-		mayImport: []string{"the store", rules, calculation, gate, "node/auth", "node/internal/routing/forward"},
+		mayImport: []string{"the store", rules, calculation, gate, "node/internal/access/auth", "node/internal/routing/forward"},
 		reason:    "Handlers reach the path of a punch through interfaces, which package node fills.",
 	},
 	{
@@ -78,7 +78,7 @@ var layers = []layer{
 	},
 	{
 		name: "the store", packages: []string{"node/crdb"},
-		mayImport: []string{connections, rules, calculation, "node/auth", "node/internal/routing"},
+		mayImport: []string{connections, rules, calculation, "node/internal/access/auth", "node/internal/routing"},
 		reason:    "The store knows nothing of HTTP or of the other nodes.",
 	},
 	{
@@ -94,9 +94,9 @@ var layers = []layer{
 		reason: "No rule of attendance may delay a punch, and the steps of its path are joined only by package node.",
 	},
 	{
-		name: "the check of tokens", packages: []string{"node/auth"},
+		name: "the check of tokens", packages: []string{"node/internal/access/auth"},
 		mayImport: []string{
-			"node/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
+			"node/internal/access/enrol", "node/internal/access/apikey", "node/internal/access/provider", "node/internal/access/rights",
 			"node/internal/plumbing/lookback", "node/internal/overload/readbatch",
 		},
 		reason: "It lies on the path of a punch, which no rule of attendance may delay.",
@@ -143,7 +143,7 @@ var layers = []layer{
 		reason: "Alerts know a node only by its metrics.",
 	},
 	{
-		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation, "node/auth"},
+		name: rules, packages: []string{"node/..."}, mayImport: []string{rules, calculation, "node/internal/access/auth"},
 		reason: "A subject's rules are handed their facts. Declare an interface, and let package node join the two.",
 	},
 }
@@ -192,7 +192,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
 		"node/punch":                {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
-		"node/auth":                 {"node/attendance", "node/timesheet"},
+		"node/internal/access/auth": {"node/attendance", "node/timesheet"},
 		"region":                    {"node/punch"},
 		"node/attendance":           {"node/timesheet", "node/internal/people/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
@@ -202,7 +202,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/internal/change":      {"node/crdb", "node/httpapi"},
 		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},
 		"node/client":               {"node/httpapi", "node/attendance"},
-		"node/web":                  {"node/auth", "node/crdb"},
+		"node/web":                  {"node/internal/access/auth", "node/crdb"},
 		"node/lab/drill":            {"node/crdb", "node/httpapi", "node/attendance"},
 		"node/lab/drill/audit":      {"node/client", "node/punch", "node/internal/store/compact"},
 		"node/lab/payroll":          {"node/punch"},

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 // revoking holds what `link revoke` and `enrol revoke` share. Both commands end all of a person's links, codes and

@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 )
 
 // idCommand is `punchclock new-id`.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/auth"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 

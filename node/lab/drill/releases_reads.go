@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 

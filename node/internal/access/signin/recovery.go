@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )
 
 // plain normalises a typed code. It evens out case, separators, look-alike letters and the digits of other scripts.

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )
 
 func TestASignOffNamesItsSponsor(t *testing.T) {

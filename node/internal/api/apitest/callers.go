@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/auth"
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )
 
 // TokenOf returns a development token that carries its own role.

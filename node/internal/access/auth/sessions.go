@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/overload/readbatch"
 	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"

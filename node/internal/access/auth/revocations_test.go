@@ -10,7 +10,7 @@ import (
 
 	"go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )
 
 // oldRevocations is a store without sessions, whose revocations only a full read finds.

@@ -126,7 +126,7 @@ func (s *site) want(v *Verifier, token, want string) {
 // TestRecipes runs the manual's settings against a loopback issuer, with claims shaped as each provider documents them.
 // It contacts none of the real services.
 func TestRecipes(t *testing.T) {
-	manual := mustRead(t, "../../docs/integrating/identity-providers.md")
+	manual := mustRead(t, "../../../../docs/integrating/identity-providers.md")
 	for name, tt := range map[string]struct{ manager, employee, outsider, refusal string }{
 		"entra": {
 			`"ver":"2.0","tid":"TENANT_ID","sub":"Zk3_pairwise-Qx","rh":"0.A","xms_edov":true,"roles":["manager","Reports.Read"]`,

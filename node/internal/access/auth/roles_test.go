@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/enrol"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 )
 

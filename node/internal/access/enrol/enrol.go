@@ -1,5 +1,5 @@
 // Package enrol has one-time codes, by which people and devices sign in without an identity provider. It also has the
-// sessions that they get for a code. It neither stores them nor decides who may make a code. node/auth/DESIGN.md has the
+// sessions that they get for a code. It neither stores them nor decides who may make a code. node/internal/access/auth/DESIGN.md has the
 // reasons.
 package enrol
 
