@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/dns"

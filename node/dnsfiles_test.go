@@ -12,7 +12,7 @@ import (
 	miekg "github.com/miekg/dns"
 	"go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/dns"
 )

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/status"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 // examinePorts briefly listens on each configured address. If the node with these settings is already running, it is not

@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/console"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/crdb"
@@ -23,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"

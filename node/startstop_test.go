@@ -15,7 +15,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/listener"

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"

@@ -15,7 +15,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/batcher"
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/console"
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/crdb"
@@ -25,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/routing"

@@ -48,7 +48,7 @@ var layers = []layer{
 	{
 		name: lab, packages: []string{"node/lab/...", "node/cmd/punchclock-lab"},
 		mayImport: []string{
-			lab, independent, devices, "the audit", "node/adminapi", "node/internal/access/auth", "node/config", "node/internal/access/enrol",
+			lab, independent, devices, "the audit", "node/adminapi", "node/internal/access/auth", "node/internal/config", "node/internal/access/enrol",
 			"node/internal/access/signin", "node/internal/store/compact", "node/internal/store/statements",
 			"node/internal/store/storedrules", "node/internal/testkit/sqlrelay", "tracing/monitoring",
 		},

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/node/internal/zone/zonetable"

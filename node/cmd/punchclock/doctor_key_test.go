@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 func mustWritePublicPair(t *testing.T, key crypto.Signer) *config.Public {

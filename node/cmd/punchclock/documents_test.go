@@ -13,8 +13,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/forecast"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 const root = "../../.."

@@ -14,9 +14,9 @@ import (
 	"github.com/alecthomas/kong"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"

@@ -18,7 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 type commands struct {

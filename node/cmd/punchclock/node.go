@@ -11,7 +11,7 @@ import (
 	"go.opentelemetry.io/otel"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/overload/reserve"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/tracing"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 const serviceAccount = "punchclock"

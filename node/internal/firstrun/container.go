@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 

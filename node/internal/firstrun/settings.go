@@ -18,8 +18,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/punchclock/punchclock/node/config"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 

@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 // fullName matches a domain name that EHLO can carry, but no IP address or bare host name.

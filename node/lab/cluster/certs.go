@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 

@@ -3,7 +3,7 @@ package cluster
 import (
 	"github.com/alecthomas/kong"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 // CheckNodeFlags returns the error with which `punchclock node` would refuse these flags, without starting a node. It serves

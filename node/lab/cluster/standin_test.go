@@ -15,7 +15,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/punchclock/punchclock/node/config"
+	"github.com/punchclock/punchclock/node/internal/config"
 )
 
 // refuseVariable holds a reason for which the stand-in never becomes ready. stopVariable lets it stop badly: "fail" or

@@ -182,7 +182,7 @@ func TestInsecureIsForLoopbackOnly(t *testing.T) {
 // nodes or unsafe.
 func TestANodeAloneNeedsFewSettings(t *testing.T) {
 	check := func(args ...string) error {
-		n, err := parse(t, append([]string{"--settings=../../scripts/release/files/one-machine.yaml"}, args...), nil)
+		n, err := parse(t, append([]string{"--settings=../../../scripts/release/files/one-machine.yaml"}, args...), nil)
 		if err == nil {
 			err = n.Validate()
 		}
