@@ -14,10 +14,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/days/tally"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 var companyDocumentSQL = `SELECT ` + ruleText("d") + ` FROM company_documents AS d WHERE HERE(d) AND d.name = $4`

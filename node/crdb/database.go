@@ -21,11 +21,11 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
 
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 //go:embed dml/*.sql

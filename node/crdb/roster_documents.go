@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 )
 
 var employeeDocumentSQL = `SELECT ` + ruleText("d") + ` FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = $4 AND d.name = $5`

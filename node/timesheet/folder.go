@@ -9,11 +9,11 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 const (

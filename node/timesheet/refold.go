@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/checked"
 	"github.com/punchclock/punchclock/node/internal/days/refold"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 )
 
 // refoldPage is how many employees one step folds, each with up to refold.Step dates. That takes about a tenth of a second,

@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 )
 
 // upgradeCommand is `punchclock upgrade`.

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/store/storedrules"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
