@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -19,11 +19,11 @@ const foldConnections = 6
 // folder is therefore closed after them. The folder's last chunk may use part of the time that is reserved for closing
 // the database.
 func (n *Node) openTimesheet(context.Context) (err error) {
-	cfg := timesheet.DefaultConfig(n.self.Node, n.self.Region)
+	cfg := fold.DefaultConfig(n.self.Node, n.self.Region)
 	cfg.Linger = n.tempo.Poll(cfg.Linger)
 	cfg.PollEvery = n.tempo.Poll(cfg.PollEvery)
 	cfg.RollbackWindow = n.cfg.RollbackWindow
-	n.folder, err = timesheet.New(cfg, timesheet.Deps{
+	n.folder, err = fold.New(cfg, fold.Deps{
 		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
 		Mixed: n.besideAnotherRelease, Level: n.foldingLevel,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
@@ -34,7 +34,7 @@ func (n *Node) openTimesheet(context.Context) (err error) {
 	return err
 }
 
-// foldingLevel implements timesheet.Deps.Level. The node's own level does not count here, because it outlasts an overload by
+// foldingLevel implements fold.Deps.Level. The node's own level does not count here, because it outlasts an overload by
 // minutes and would keep the boards behind for as long. Folding gives way to punches by itself.
 //
 // A node with a wrong clock folds nothing, because the time decides whether a day has ended and whether someone is absent.
@@ -45,7 +45,7 @@ func (n *Node) foldingLevel() uint8 {
 	return n.levels.Manual()
 }
 
-// databaseBusy implements timesheet.Deps.Busy.
+// databaseBusy implements fold.Deps.Busy.
 func (n *Node) databaseBusy(home region.Name) float64 {
 	if n.slow(home) {
 		return 1

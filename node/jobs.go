@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -15,7 +15,7 @@ import (
 // The directory knows nothing of moves and restores, which the job's statements check themselves.
 func (n *Node) worksOn(action state.Action) func(home, company string) bool {
 	return func(home, company string) bool {
-		if timesheet.Owner(n.placement.Workers(), region.Name(home), company) != n.self.Node {
+		if fold.Owner(n.placement.Workers(), region.Name(home), company) != n.self.Node {
 			return false
 		}
 		known, _ := n.directory.Known(company)

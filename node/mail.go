@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -30,7 +30,7 @@ func (n *Node) startMail(ctx context.Context) error {
 		Homes: n.deliveryHomes, Owns: n.worksOn(state.Mail),
 		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		Settle: func(ctx context.Context, home, company string, date attendance.Date, employees []string) bool {
-			days := timesheet.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
+			days := fold.Settlement{Home: region.Name(home), Company: company, From: date, To: date, Only: employees}
 			// ctx expires before the patience of an hour does, so a slow settlement is cancelled instead of continuing in
 			// the background.
 			return n.folder.Settle(ctx, days, time.Hour).Done

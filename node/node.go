@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
@@ -36,7 +37,6 @@ import (
 	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/peer/peerpb"
 	"github.com/punchclock/punchclock/node/sources"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
 	"github.com/punchclock/punchclock/tracing"
@@ -94,7 +94,7 @@ type Node struct {
 	verifier  *auth.Verifier
 	operators operators
 	peers     *peer.Client
-	folder    *timesheet.Folder
+	folder    *fold.Folder
 	dispatch  *dispatch.Dispatch
 	gossip    *gossip.Gossip
 	controls  *controls.Controls

@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -39,7 +39,7 @@ func (l *factLoader) loadHours(ctx context.Context, n *change.NeedsHours) error 
 
 	hours := change.Hours{Punched: make(map[string][]time.Time), Voids: make(map[string][]attendance.Correction)}
 	l.queueUse(distinct(n.Badges), span.From, today+1, &hours)
-	work := []timesheet.Work{{Company: l.v.company, Spans: []timesheet.Span{span}}}
+	work := []fold.Work{{Company: l.v.company, Spans: []fold.Span{span}}}
 	load := loadAll(func(string) string { return "" })
 	load.documents = false
 	sheets, err := l.db.loadSheets(ctx, l.v.tx, region.Name(l.v.home), work, nil, load)

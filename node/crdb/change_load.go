@@ -12,9 +12,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // factLoader reads what a change needs. It queues all statements and sends them in one round trip. Only facts that depend
@@ -24,7 +24,7 @@ type factLoader struct {
 	db *DB
 	v  *companyView
 
-	spans []timesheet.Span // of the timelines that have been loaded
+	spans []fold.Span // of the timelines that have been loaded
 }
 
 func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
@@ -226,7 +226,7 @@ func (l *factLoader) queueAssignments(employees []string) {
 	})
 }
 
-func (l *factLoader) queueAbsences(spans []timesheet.Span) {
+func (l *factLoader) queueAbsences(spans []fold.Span) {
 	if len(spans) == 0 {
 		return
 	}
@@ -275,12 +275,12 @@ func (l *factLoader) queueLeave(sql string, args ...any) {
 // loadLeave reads the absences on the dates of the named request, and then the other requests that any loaded absence
 // belongs to. It queues the read of those requests' absences too, and returns the spans of all these requests, for which
 // the caller loads timelines.
-func (l *factLoader) loadLeave(ctx context.Context, named change.LeaveKey) (spans []timesheet.Span, err error) {
+func (l *factLoader) loadLeave(ctx context.Context, named change.LeaveKey) (spans []fold.Span, err error) {
 	if err := l.v.tx.Flush(ctx); err != nil {
 		return nil, err
 	}
 	if r, found := l.Leave[named]; found {
-		spans = []timesheet.Span{{Employee: r.Employee, From: r.From, To: r.To}}
+		spans = []fold.Span{{Employee: r.Employee, From: r.From, To: r.To}}
 		l.queueAbsences(spans)
 	}
 	if err := l.v.tx.Flush(ctx); err != nil {
@@ -299,7 +299,7 @@ func (l *factLoader) loadLeave(ctx context.Context, named change.LeaveKey) (span
 	err = l.v.tx.Flush(ctx)
 	for key := range l.Leave {
 		if others[key.ID] {
-			spans = append(spans, timesheet.Span{Employee: key.Employee, From: l.Leave[key].From, To: l.Leave[key].To})
+			spans = append(spans, fold.Span{Employee: key.Employee, From: l.Leave[key].From, To: l.Leave[key].To})
 		}
 	}
 	l.queueAbsences(spans)
@@ -319,7 +319,7 @@ func (l *factLoader) loadLeaveNear(ctx context.Context, n *change.NeedsLeave) er
 
 // loadTimelines reads the timelines and stored shifts of the spans, with the schedules and holidays. It is the last step
 // of load, so it sends the queued statements even if there are no spans.
-func (l *factLoader) loadTimelines(ctx context.Context, spans []timesheet.Span) error {
+func (l *factLoader) loadTimelines(ctx context.Context, spans []fold.Span) error {
 	if len(spans) == 0 {
 		return l.v.tx.Flush(ctx)
 	}

@@ -15,10 +15,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
-	"github.com/punchclock/punchclock/node/internal/days/tally"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/tally"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -179,7 +179,7 @@ func (v *companyView) queueFeed(lock sheetLock, list []change.FeedChange) error 
 		if err != nil {
 			return fmt.Errorf("encode the %s for the feed: %w", c.Kind, err)
 		}
-		all.add(v.company, timesheet.Change{Kind: c.Kind, Employee: c.Employee, WorkDate: c.WorkDate, Document: string(document)})
+		all.add(v.company, fold.Change{Kind: c.Kind, Employee: c.Employee, WorkDate: c.WorkDate, Document: string(document)})
 	}
 	all.queue(v.tx, region.Name(v.home))
 	return nil
@@ -217,7 +217,7 @@ func (v *companyView) summarize(ctx context.Context, by access.Actor, log []chan
 }
 
 // spanColumns returns the arrays of the employees, the first dates and the last dates.
-func spanColumns(spans iter.Seq[timesheet.Span]) []any {
+func spanColumns(spans iter.Seq[fold.Span]) []any {
 	var employees []string
 	var from, to []time.Time
 	for s := range spans {
@@ -231,7 +231,7 @@ func spanColumns(spans iter.Seq[timesheet.Span]) []any {
 // addPending queues dates to be folded again. The table pending has at most one row for each employee, so an existing row
 // is widened to cover the new span. The row also gets a new random mark, from which a worker that has already read it can
 // tell that there is more to do.
-func (v *companyView) addPending(spans iter.Seq[timesheet.Span]) {
+func (v *companyView) addPending(spans iter.Seq[fold.Span]) {
 	v.tx.Queue(`INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
 		SELECT $1::text::crdb_internal_region, $2::text, u.employee_id, u.from_date, u.to_date, gen_random_uuid(), statement_timestamp()
 		FROM unnest($3::text[], $4::date[], $5::date[]) AS u (employee_id, from_date, to_date)

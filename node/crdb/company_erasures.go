@@ -13,10 +13,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -101,12 +101,12 @@ func (db *DB) foldLast(ctx context.Context, company, employee string) error {
 		for n < len(days) && dateOf(days[n])-first < 28 {
 			n++
 		}
-		work := timesheet.Work{Company: company}
+		work := fold.Work{Company: company}
 		for _, id := range ids {
-			span := timesheet.Span{Employee: id, From: max(first-1, attendance.MinDate), To: min(dateOf(days[n-1])+1, attendance.MaxDate)}
+			span := fold.Span{Employee: id, From: max(first-1, attendance.MinDate), To: min(dateOf(days[n-1])+1, attendance.MaxDate)}
 			work.Spans = append(work.Spans, span)
 		}
-		if err := timesheet.FoldStale(ctx, Present{db}, home, work); err != nil {
+		if err := fold.FoldStale(ctx, Present{db}, home, work); err != nil {
 			return err
 		}
 		days = days[n:]
@@ -133,7 +133,7 @@ func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock she
 	if err != nil {
 		return nil, err
 	}
-	seq := all.add(v.company, timesheet.Change{Kind: timesheet.ChangeErasure, Employee: employee, Document: string(document)})
+	seq := all.add(v.company, fold.Change{Kind: fold.ChangeErasure, Employee: employee, Document: string(document)})
 	all.queue(v.tx, region.Name(v.home))
 	if err := entomb(ctx, v, ids, employee, last+1, seq); err != nil {
 		return nil, err
@@ -149,7 +149,7 @@ func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock she
 	if err != nil {
 		return nil, err
 	}
-	return done, writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeErasure), subject: "(erased)", document: string(text)})
+	return done, writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeErasure), subject: "(erased)", document: string(text)})
 }
 
 // removeRows deletes the employees' rows from the tables that are small enough for one transaction, such as the roster,
@@ -342,7 +342,7 @@ func (db *DB) rename(ctx context.Context, company, table string, t *tombstone) (
 				if err := compact.Expand(&document); err != nil {
 					return err
 				}
-				text, err := timesheet.Anonymous(timesheet.ChangeKind(of), document, t.pseudonym)
+				text, err := fold.Anonymous(fold.ChangeKind(of), document, t.pseudonym)
 				if packed { // a day of an older fold version must stay JSON
 					text = compact.Pack(text)
 				}

@@ -14,9 +14,9 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // leaver is an employee of a company who has left, with rows in every table that can be about an employee. A colleague has
@@ -255,8 +255,8 @@ func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
 		}
 		s.record(company, "anna", punch.In, time.Now().Add(time.Minute))
 		today := dateOf(time.Now())
-		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: today - 1, To: today + 1}}}
-		if err := timesheet.FoldStale(s.ctx, Present{s.DB}, foldHome, work); err != nil {
+		work := fold.Work{Company: company, Spans: []fold.Span{{Employee: "anna", From: today - 1, To: today + 1}}}
+		if err := fold.FoldStale(s.ctx, Present{s.DB}, foldHome, work); err != nil {
 			t.Fatal(err)
 		}
 		if n := s.count(`SELECT count(*) FROM days WHERE company_id = $1 AND employee_id = 'anna' AND punches = 1`, company); n != 1 {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestLockedCompaniesLeaveTheirSlotsToOthers(t *testing.T) {
@@ -53,7 +53,7 @@ func TestLockedCompaniesLeaveTheirSlotsToOthers(t *testing.T) {
 		await(t, "the locked companies have all slots", func() bool { return slots.Taken() == controlConnections })
 		change(free)
 
-		work := []timesheet.Work{{Company: locked[0]}, {Company: locked[1]}, {Company: free}}
+		work := []fold.Work{{Company: locked[0]}, {Company: locked[1]}, {Company: free}}
 		_, err = db.Fold(fairshare.Impatient(ctx), foldHome, work, func(string) string { return "" }, nil)
 		if got, ok := errors.AsType[*fairshare.LockedError](err); !ok || !slices.Equal(got.Companies, locked) {
 			t.Errorf("an impatient fold returned %v, want the locked companies %v", err, locked)

@@ -13,8 +13,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // The bounds of a retention in months. A company without a retention keeps everything.
@@ -37,7 +37,7 @@ func (db *DB) SetRetention(ctx context.Context, by access.Actor, company string,
 			return err
 		}
 		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{
-			action: string(timesheet.ChangeRetention), subject: "(months)", document: fmt.Sprintf(`{"months":%d}`, months),
+			action: string(fold.ChangeRetention), subject: "(months)", document: fmt.Sprintf(`{"months":%d}`, months),
 		})
 	})
 }
@@ -136,7 +136,7 @@ func (r *Retained) begin(ctx context.Context, v *companyView, today attendance.D
 	if err != nil {
 		return err
 	}
-	r.KeptFrom = max(dateOf(before), timesheet.KeptFrom(today, r.Months, periods))
+	r.KeptFrom = max(dateOf(before), fold.KeptFrom(today, r.Months, periods))
 	if dry || r.KeptFrom == dateOf(before) {
 		return nil
 	}
@@ -227,7 +227,7 @@ func (db *DB) expireLeavers(ctx context.Context, by access.Actor, company string
 		return err
 	}
 	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(timesheet.ChangeRetention), subject: "(expired)", document: string(document)})
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeRetention), subject: "(expired)", document: string(document)})
 	})
 }
 
@@ -262,7 +262,7 @@ func (db *DB) expireChanges(ctx context.Context, company string, keptFrom attend
 				return err
 			}
 			_, err = v.exec(ctx, `UPDATE changes AS t SET kind = $5, employee_id = '', work_date = NULL, document = $6 WHERE HERE(t) AND t.seq = $4`,
-				last, string(timesheet.ChangeRetention), document)
+				last, string(fold.ChangeRetention), document)
 			return err
 		})
 		total += max(0, n-1)

@@ -7,9 +7,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestRetentionRemovesWhatItCounts lets a year pass. What a dry run counts goes, and the colleague's latest days stay.
@@ -80,7 +80,7 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 		// A consumer that begins anew gets all that is left.
 		list, err := s.Changes(s.ctx, string(foldHome), l.company, 0, 1000)
 		next := s.count(`SELECT next_seq FROM timesheets WHERE company_id = $1`, l.company)
-		if err != nil || len(list) == 0 || list[0].Kind != string(timesheet.ChangeRetention) || list[0].Seq != 4 || list[len(list)-1].Seq != int64(next-1) {
+		if err != nil || len(list) == 0 || list[0].Kind != string(fold.ChangeRetention) || list[0].Seq != 4 || list[len(list)-1].Seq != int64(next-1) {
 			t.Errorf("the changes from 0 on are %+v, %v; want 4 to %d", list, err, next-1)
 		}
 	})

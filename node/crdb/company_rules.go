@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -20,7 +20,7 @@ func (db *DB) RuleSet(ctx context.Context, company string) (set *attendance.Rule
 }
 
 // WorkSheet is like Sheet, but reads several employees.
-func (db *DB) WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error) {
+func (db *DB) WorkSheet(ctx context.Context, home region.Name, work fold.Work) (fold.Sheet, error) {
 	return db.readSheet(ctx, home, work, loadAll(func(string) string { return "" }), true)
 }
 

@@ -84,7 +84,7 @@ const homeStatesSQL = `SELECT company_id, false, '' FROM homes WHERE crdb_region
 		WHERE suspended AND home_region = $1::text::crdb_internal_region AND coalesce(suspended_until > now(), true) AND ` + notErased + `
 	ORDER BY 1`
 
-// CompanyStates implements timesheet.Store.
+// CompanyStates implements fold.Store.
 func (db *DB) CompanyStates(ctx context.Context, home region.Name) (all []string, states map[string]state.Set, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		all = nil

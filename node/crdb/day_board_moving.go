@@ -9,9 +9,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // queueMoveSource adds days.MoveSource to a moving company's sources. It has been silent since the flip, which every release
@@ -31,14 +31,14 @@ func queueMoveSource(tx *dbconn.Tx, home, company string, sources *[]board.Sourc
 // decisions, so for that short time a request that was accepted counts as waiting. That is one reason why such a board is
 // never complete.
 func (db *DB) FoldedBoard(ctx context.Context, home string, q board.Query, now time.Time) (rows []board.Row, err error) {
-	var sheet timesheet.Sheet
+	var sheet fold.Sheet
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		if rows, err = db.everyoneOnBoard(ctx, v, q); err != nil || len(rows) == 0 {
 			return err
 		}
-		spans := make([]timesheet.Span, len(rows))
+		spans := make([]fold.Span, len(rows))
 		for i := range rows {
-			spans[i] = timesheet.Span{Employee: rows[i].Employee, From: q.Date, To: q.Date}
+			spans[i] = fold.Span{Employee: rows[i].Employee, From: q.Date, To: q.Date}
 		}
 		sheet, err = db.loadUnlocked(ctx, v, spans)
 		return err

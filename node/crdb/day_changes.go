@@ -10,8 +10,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -70,7 +70,7 @@ func (c *changed) queue(tx *dbconn.Tx, home region.Name) {
 // another home.
 func (db *DB) DayHistory(
 	ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
-) (list []timesheet.Change, more bool, err error) {
+) (list []fold.Change, more bool, err error) {
 	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 ORDER BY seq LIMIT $7`
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		sizes, err := collect(ctx, v, scanChangeSize, changeSizesSQL+page, employee, date.Time(), after, historyPageRows+1)
@@ -89,14 +89,14 @@ func (db *DB) DayHistory(
 	return list, more, err
 }
 
-func scanChange(row pgx.CollectableRow) (c timesheet.Change, err error) {
+func scanChange(row pgx.CollectableRow) (c fold.Change, err error) {
 	var kind string
 	var date *time.Time
 	err = row.Scan(&c.Seq, &kind, &c.Employee, &date, plain{&c.Document}, &c.MadeAt)
 	if date != nil {
 		c.WorkDate = dateOf(*date)
 	}
-	c.Kind = timesheet.ChangeKind(kind)
+	c.Kind = fold.ChangeKind(kind)
 	c.MadeAt = c.MadeAt.UTC()
 	return c, err
 }

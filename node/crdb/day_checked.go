@@ -15,11 +15,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days/checked"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -30,7 +30,7 @@ const (
 	notesPatience = 500 * time.Millisecond
 )
 
-// Facts implements timesheet.SettleStore.
+// Facts implements fold.SettleStore.
 func (p Present) Facts(ctx context.Context, q checked.Query) (f checked.Facts, err error) {
 	var periods []payperiod.Period
 	_, err = p.readCompany(ctx, q.Home, q.Company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
@@ -198,7 +198,7 @@ const saveNotesSQL = `INSERT INTO company_documents (crdb_region, company_id, na
 FOR SHARE OF h
 	ON CONFLICT (crdb_region, company_id, name) DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version`
 
-// SaveNotes implements timesheet.SettleStore.
+// SaveNotes implements fold.SettleStore.
 func (p Present) SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error {
 	document, err := json.Marshal(notes, json.Deterministic(true))
 	if err != nil {
@@ -218,10 +218,10 @@ const pendingOfSQL = `SELECT p.employee_id, p.from_date, p.to_date
 JOIN pending AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.employee_id = u.employee_id`
 
-// LookWithPending implements timesheet.SettleStore.
+// LookWithPending implements fold.SettleStore.
 func (p Present) LookWithPending(
-	ctx context.Context, home string, work timesheet.Work, neighbours bool,
-) (timesheet.Sheet, []checked.Doubt, error) {
+	ctx context.Context, home string, work fold.Work, neighbours bool,
+) (fold.Sheet, []checked.Doubt, error) {
 	var pending []checked.Doubt
 	load := loadInputs(func(string) string { return "" })
 	load.pending = &pending

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -233,7 +233,7 @@ func (w *week) compare(path string) string {
 	}
 	w.story = append(w.story, "GET "+path)
 	got := read()
-	rebuild := timesheet.Rebuild{Home: "us-east", Company: w.id, From: w.monday - 21, To: w.monday + 14, Chunk: 10, Clock: time.Now}
+	rebuild := fold.Rebuild{Home: "us-east", Company: w.id, From: w.monday - 21, To: w.monday + 14, Chunk: 10, Clock: time.Now}
 	_, err := rebuild.Run(w.ctx, withoutFill{Present{w.DB}})
 	w.check(err)
 	// The rebuild has done the sweep's work. Without its notes, the next settlement looks for every missing day.
@@ -250,7 +250,7 @@ func (w *week) compare(path string) string {
 type withoutFill struct{ Present }
 
 func (s withoutFill) Fold(
-	ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions, do func([]timesheet.Sheet) []timesheet.Outcome,
+	ctx context.Context, home region.Name, work []fold.Work, known fold.RulesVersions, do func([]fold.Sheet) []fold.Outcome,
 ) ([]string, error) {
 	work[0].Fill = false
 	return s.Present.Fold(ctx, home, work, known, do)

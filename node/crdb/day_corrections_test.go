@@ -9,16 +9,16 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // decisions is all that people have decided about a company, as the reads return it.
 type decisions struct {
 	corrections, waiting, ofTeam []correction.Entry
-	history                      []timesheet.Change
+	history                      []fold.Change
 	periods                      []payperiod.Period
 	adjustments                  []payroll.ExplainedAdjustment
 }

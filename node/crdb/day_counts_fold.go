@@ -3,8 +3,8 @@ package crdb
 import (
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/days/tally"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/tally"
 )
 
 // resumeTally returns the company's tally as it was when its row was locked, or nil if no reader has asked for one.
@@ -16,7 +16,7 @@ func (l sheetLock) resumeTally() *tally.Tally {
 }
 
 // tallyOutcomes returns the tallies of the companies that have one, including the days that their folds are about to write.
-func tallyOutcomes(locks map[string]sheetLock, sheets []timesheet.Sheet, outcomes []timesheet.Outcome) map[string]*tally.Tally {
+func tallyOutcomes(locks map[string]sheetLock, sheets []fold.Sheet, outcomes []fold.Outcome) map[string]*tally.Tally {
 	tallies := make(map[string]*tally.Tally)
 	for i := range sheets {
 		sheet := &sheets[i]

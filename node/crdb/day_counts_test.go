@@ -10,10 +10,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days/tally"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/tally"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // largeCompany is a company whose counts are stored. Most of its people are never folded, which keeps the tests quick.
@@ -53,11 +53,11 @@ func (c *largeCompany) employ(employee string, from, to time.Time) {
 
 func (c *largeCompany) fold(employees ...string) {
 	c.tb.Helper()
-	work := timesheet.Work{Company: c.id}
+	work := fold.Work{Company: c.id}
 	for _, employee := range employees {
-		work.Spans = append(work.Spans, timesheet.Span{Employee: employee, From: c.today - 3, To: c.today + 1})
+		work.Spans = append(work.Spans, fold.Span{Employee: employee, From: c.today - 3, To: c.today + 1})
 	}
-	c.must(timesheet.FoldStale(c.ctx, Present{c.DB}, foldHome, work))
+	c.must(fold.FoldStale(c.ctx, Present{c.DB}, foldHome, work))
 }
 
 // withoutTally runs writes as release 0.5 does, which leaves the tally as it is.

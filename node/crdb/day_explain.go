@@ -9,14 +9,14 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // ExplainDay folds one day from a fresh snapshot, so a correction shows before the stored day follows. Unlike Sheet it
 // uses the reads pool, because people must not hold up the background folds.
-func (db *DB) ExplainDay(ctx context.Context, home, company string, key timesheet.DayKey, now time.Time) (r days.Explanation, err error) {
+func (db *DB) ExplainDay(ctx context.Context, home, company string, key fold.DayKey, now time.Time) (r days.Explanation, err error) {
 	var planned []history.AuditEntry
 	// An error of the fold is kept apart from the database's errors, because readCompany would retry it.
 	var refusal error
@@ -24,7 +24,7 @@ func (db *DB) ExplainDay(ctx context.Context, home, company string, key timeshee
 		if err := v.refuseIfMoving(time.Second); err != nil {
 			return err
 		}
-		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: key.Employee, From: key.Date, To: key.Date}}}
+		work := fold.Work{Company: company, Spans: []fold.Span{{Employee: key.Employee, From: key.Date, To: key.Date}}}
 		sheet, err := db.loadSheet(ctx, v.tx, region.Name(home), work, loadAll(func(string) string { return "" }))
 		if err != nil {
 			return err

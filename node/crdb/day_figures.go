@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // hasFigures holds if the figures in the row d describe its document. Release 0.5 left them as they were, both when it wrote
@@ -23,7 +23,7 @@ type figureArrays struct {
 	flags                    []int32
 }
 
-func (a *figureArrays) add(d *timesheet.NewDay) {
+func (a *figureArrays) add(d *fold.NewDay) {
 	var revision int64
 	stored, suffice := days.StoredFiguresOf(&d.Day)
 	if suffice {
@@ -77,8 +77,8 @@ func (db *DB) SummedPeople(
 const figuresPage = 2000
 
 // WrongFigures returns the days from one date to another whose stored figures differ from those of their documents.
-func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []timesheet.DayKey, _ error) {
-	for after := (timesheet.DayKey{Date: from}); ; {
+func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to attendance.Date) (wrong []fold.DayKey, _ error) {
+	for after := (fold.DayKey{Date: from}); ; {
 		var page []figuresRow
 		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 			page, err = collect(ctx, v.last(), pgx.RowToStructByPos[figuresRow], `SELECT d.employee_id, d.work_date,
@@ -89,7 +89,7 @@ func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to a
 			return err
 		})
 		for _, row := range page {
-			after = timesheet.DayKey{Employee: row.Employee, Date: dateOf(row.Date)}
+			after = fold.DayKey{Employee: row.Employee, Date: dateOf(row.Date)}
 			if row.Document != "" && !row.agrees() {
 				wrong = append(wrong, after)
 			}

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestStoredFiguresCountOnlyForTheirRevision(t *testing.T) {
@@ -19,7 +19,7 @@ func TestStoredFiguresCountOnlyForTheirRevision(t *testing.T) {
 		w.punch("ben", punch.Out, w.at(w.monday+1, 15))
 		w.punch("ben", punch.In, w.at(w.monday+2, 9))
 		report := func() string { return w.compare(completeReads[2]) }
-		wantWrong := func(want ...timesheet.DayKey) {
+		wantWrong := func(want ...fold.DayKey) {
 			t.Helper()
 			if got, err := s.DB.WrongFigures(s.ctx, "us-east", w.id, w.monday, w.monday+6); err != nil || !slices.Equal(got, want) {
 				t.Errorf("the check finds %v (%v), want %v", got, err, want)
@@ -32,7 +32,7 @@ func TestStoredFiguresCountOnlyForTheirRevision(t *testing.T) {
 		if got := report(); !strings.Contains(got, `"late_seconds":777`) {
 			t.Errorf("the report does not add up the columns: %s", got)
 		}
-		wantWrong(timesheet.DayKey{Employee: "anna", Date: w.monday + 1})
+		wantWrong(fold.DayKey{Employee: "anna", Date: w.monday + 1})
 
 		s.exec(`UPDATE days SET revision = revision + 1 WHERE company_id = $1`, w.id) // as release 0.5 writes a day
 		if decoded := report(); decoded != summed {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -160,7 +160,7 @@ func (db *DB) carryBalances(ctx context.Context, company string, today attendanc
 		if page.Only == nil {
 			continue
 		}
-		days := timesheet.Settlement{Home: region.Name(home), Company: company, From: q.Date - 1, To: q.Date - 1, Only: page.Only, Balances: true}
+		days := fold.Settlement{Home: region.Name(home), Company: company, From: q.Date - 1, To: q.Date - 1, Only: page.Only, Balances: true}
 		if err := days.Run(ctx, Present{db}); err != nil {
 			return err
 		}

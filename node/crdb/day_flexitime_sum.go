@@ -15,8 +15,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -282,7 +282,7 @@ func (r *flexitimeRead) queueChanges(v *companyView, sums map[string]*ledger.Sum
 	forEach(v.queue(companyChangesSQL, first), []any{&seq, &kind, plain{&document}}, func() error {
 		// Any other kind makes every month stale. Retention leaves such a change in place of those that it has deleted.
 		var period payperiod.Period
-		if kind != string(timesheet.ChangePeriod) || json.Unmarshal([]byte(document), &period) != nil {
+		if kind != string(fold.ChangePeriod) || json.Unmarshal([]byte(document), &period) != nil {
 			period.From = attendance.MinDate
 		}
 		for _, sum := range r.sums {

@@ -6,9 +6,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestABalanceSurvivesClosingAndRetention(t *testing.T) {
@@ -29,7 +29,7 @@ func TestABalanceSurvivesClosingAndRetention(t *testing.T) {
 			return mark
 		}
 		read := func(d attendance.Date) ledger.FlexitimeBalance {
-			must(nil, timesheet.Settlement{Home: foldHome, Company: company, From: d, To: d, Balances: true}.Run(s.ctx, Present{s.DB}))
+			must(nil, fold.Settlement{Home: foldHome, Company: company, From: d, To: d, Balances: true}.Run(s.ctx, Present{s.DB}))
 			list, err := s.FlexitimeBalances(s.ctx, string(foldHome), ledger.FlexitimeQuery{Company: company, Date: d, Limit: 9})
 			must(list, err)
 			return list[0]

@@ -9,16 +9,16 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/days/tally"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/tally"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
-// The methods in this file are the store of node/timesheet. A fold locks the company's row in timesheets, reads its
+// The methods in this file are the store of node/internal/fold. A fold locks the company's row in timesheets, reads its
 // inputs, and writes days, adjustments and changes, all in one transaction. Changes to the company's records take the
 // same lock, so they and the company's folds wait for each other, but punches do not wait. "Why newer inputs win" in
-// node/timesheet/DESIGN.md shows why this is correct.
+// node/internal/fold/DESIGN.md shows why this is correct.
 
 const (
 	// saveDaysSQL stores the start of the transaction as folded_at, because the fold has seen every punch that was
@@ -53,11 +53,11 @@ const (
 			AS u (company_id, period, employee_id, work_date, seq, document, booked_on)`
 )
 
-// Fold implements timesheet.Store. The inputs are read after the lock, in the same transaction, so a fold of older inputs
+// Fold implements fold.Store. The inputs are read after the lock, in the same transaction, so a fold of older inputs
 // cannot replace one of newer inputs.
 func (db *DB) Fold(
-	ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions,
-	do func([]timesheet.Sheet) []timesheet.Outcome,
+	ctx context.Context, home region.Name, work []fold.Work, known fold.RulesVersions,
+	do func([]fold.Sheet) []fold.Outcome,
 ) (skipped []string, err error) {
 	companies := make([]string, len(work))
 	for i := range work {
@@ -70,7 +70,7 @@ func (db *DB) Fold(
 		if err != nil {
 			return err
 		}
-		here := make([]timesheet.Work, 0, len(work))
+		here := make([]fold.Work, 0, len(work))
 		for i := range work {
 			if _, ok := locks[work[i].Company]; ok {
 				here = append(here, work[i])
@@ -106,10 +106,10 @@ type changed struct {
 
 type changeRow struct {
 	company string
-	timesheet.Change
+	fold.Change
 }
 
-func (c *changed) add(company string, ch timesheet.Change) (seq int64) {
+func (c *changed) add(company string, ch fold.Change) (seq int64) {
 	lock := c.locks[company]
 	ch.Seq = lock.nextSeq
 	lock.nextSeq++
@@ -120,7 +120,7 @@ func (c *changed) add(company string, ch timesheet.Change) (seq int64) {
 
 // queueOutcomes queues the statements that store the results of folds: the days that have changed, adjustments, and a
 // change in the feed for each. For a day whose document is unchanged it updates only the columns that describe the fold.
-func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sheetLock, sheets []timesheet.Sheet, outcomes []timesheet.Outcome) {
+func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sheetLock, sheets []fold.Sheet, outcomes []fold.Outcome) {
 	all := changed{locks: locks, tallies: tallyOutcomes(locks, sheets, outcomes)}
 	var days dayArrays
 	var touched touchArrays
@@ -130,13 +130,13 @@ func (db *DB) queueOutcomes(tx *dbconn.Tx, home region.Name, locks map[string]sh
 		for j := range o.Days {
 			d := &o.Days[j]
 			day, change := db.storedForms(d.Document)
-			seq := all.add(o.Company, timesheet.Change{Kind: timesheet.ChangeDay, Employee: d.Employee, WorkDate: d.Date, Document: change})
+			seq := all.add(o.Company, fold.Change{Kind: fold.ChangeDay, Employee: d.Employee, WorkDate: d.Date, Document: change})
 			days.add(o.Company, d, seq, day)
 		}
 		for j := range o.Adjustments {
 			a := &o.Adjustments[j]
 			document := a.Document()
-			seq := all.add(o.Company, timesheet.Change{Kind: timesheet.ChangeAdjustment, Employee: a.Employee, WorkDate: a.WorkDate, Document: document})
+			seq := all.add(o.Company, fold.Change{Kind: fold.ChangeAdjustment, Employee: a.Employee, WorkDate: a.WorkDate, Document: document})
 			adjusted.add(o.Company, a, seq, document)
 		}
 		for key, t := range o.Touched {
@@ -167,7 +167,7 @@ type dayArrays struct {
 	figures                                                  figureArrays
 }
 
-func (a *dayArrays) add(company string, d *timesheet.NewDay, seq int64, document string) {
+func (a *dayArrays) add(company string, d *fold.NewDay, seq int64, document string) {
 	a.company = append(a.company, company)
 	a.employee = append(a.employee, d.Employee)
 	a.date = append(a.date, d.Date.Time())
@@ -198,7 +198,7 @@ type touchArrays struct {
 	version, punches                       []int64
 }
 
-func (a *touchArrays) add(company string, key timesheet.DayKey, t timesheet.Touched) {
+func (a *touchArrays) add(company string, key fold.DayKey, t fold.Touched) {
 	a.company = append(a.company, company)
 	a.employee = append(a.employee, key.Employee)
 	a.date = append(a.date, key.Date.Time())
@@ -216,7 +216,7 @@ type adjustmentArrays struct {
 	seq                                 []int64
 }
 
-func (a *adjustmentArrays) add(company string, x *timesheet.Adjustment, seq int64, document string) {
+func (a *adjustmentArrays) add(company string, x *fold.Adjustment, seq int64, document string) {
 	a.company = append(a.company, company)
 	a.period = append(a.period, x.Period)
 	a.employee = append(a.employee, x.Employee)
@@ -244,19 +244,19 @@ func valueOf(t *time.Time) time.Time {
 	return t.UTC()
 }
 
-// Look implements timesheet.Store. On CockroachDB it reads from the nearest replica, so that it puts no load on the
+// Look implements fold.Store. On CockroachDB it reads from the nearest replica, so that it puts no load on the
 // servers that write punches.
-func (db *DB) Look(ctx context.Context, home region.Name, work timesheet.Work, known timesheet.RulesVersions) (timesheet.Sheet, error) {
+func (db *DB) Look(ctx context.Context, home region.Name, work fold.Work, known fold.RulesVersions) (fold.Sheet, error) {
 	return db.readSheet(ctx, home, work, loadInputs(known), false)
 }
 
 // Sheet reads what a fold of one employee depends on, at this moment. It changes and locks nothing.
-func (db *DB) Sheet(ctx context.Context, home region.Name, company string, span timesheet.Span) (timesheet.Sheet, error) {
-	work := timesheet.Work{Company: company, Spans: []timesheet.Span{span}}
+func (db *DB) Sheet(ctx context.Context, home region.Name, company string, span fold.Span) (fold.Sheet, error) {
+	work := fold.Work{Company: company, Spans: []fold.Span{span}}
 	return db.readSheet(ctx, home, work, loadAll(func(string) string { return "" }), true)
 }
 
-func (db *DB) readSheet(ctx context.Context, home region.Name, work timesheet.Work, load loading, fresh bool) (sheet timesheet.Sheet, err error) {
+func (db *DB) readSheet(ctx context.Context, home region.Name, work fold.Work, load loading, fresh bool) (sheet fold.Sheet, err error) {
 	load.last = true
 	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		return db.snapshot(ctx, pool, fresh, func(tx *dbconn.Tx) (err error) {
@@ -268,12 +268,12 @@ func (db *DB) readSheet(ctx context.Context, home region.Name, work timesheet.Wo
 }
 
 // loadSheet reads one company's sheet without a lock.
-func (db *DB) loadSheet(ctx context.Context, tx *dbconn.Tx, home region.Name, work timesheet.Work, load loading) (timesheet.Sheet, error) {
+func (db *DB) loadSheet(ctx context.Context, tx *dbconn.Tx, home region.Name, work fold.Work, load loading) (fold.Sheet, error) {
 	epochs := make(map[string]int64)
 	queueSteadyFence(tx, home, work.Company, func(epoch int64) { epochs[work.Company] = epoch })
-	sheets, err := db.loadSheets(ctx, tx, home, []timesheet.Work{work}, epochs, load)
+	sheets, err := db.loadSheets(ctx, tx, home, []fold.Work{work}, epochs, load)
 	if err != nil {
-		return timesheet.Sheet{}, err
+		return fold.Sheet{}, err
 	}
 	return sheets[0], nil
 }

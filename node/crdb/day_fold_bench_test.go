@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -49,7 +49,7 @@ func BenchmarkFolding(b *testing.B) {
 			}
 			fold := func(items []punch.Item, outcomes []punch.Outcome) {
 				deps := testDeps()
-				f, err := timesheet.New(timesheet.DefaultConfig("bench", "us-east"), timesheet.Deps{
+				f, err := fold.New(fold.DefaultConfig("bench", "us-east"), fold.Deps{
 					Store: s.DB, View: func() *region.View { return &region.View{} }, Homes: func() []region.Name { return []region.Name{"us-east"} },
 					Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 }, Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer, Clock: time.Now,
 				})

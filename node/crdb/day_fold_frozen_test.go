@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestAFrozenNodeLosesItsLocks stops one fold while it holds a company's lock. To the database, that looks like a node
@@ -23,12 +23,12 @@ func TestAFrozenNodeLosesItsLocks(t *testing.T) {
 		company := s.company(string(foldHome))
 		s.record(company, "ann", punch.In, time.Now())
 		today := attendance.DateOf(time.Now().UTC())
-		work := []timesheet.Work{{Company: company, Spans: []timesheet.Span{{Employee: "ann", From: today, To: today}}}}
+		work := []fold.Work{{Company: company, Spans: []fold.Span{{Employee: "ann", From: today, To: today}}}}
 		s.rebuild(company, today, today) // creates the row that folds lock
 		fold := func(db *DB, meanwhile func()) error {
 			ctx, cancel := context.WithTimeout(s.ctx, time.Minute)
 			defer cancel()
-			_, err := db.Fold(ctx, foldHome, work, func(string) string { return "" }, func([]timesheet.Sheet) []timesheet.Outcome {
+			_, err := db.Fold(ctx, foldHome, work, func(string) string { return "" }, func([]fold.Sheet) []fold.Outcome {
 				meanwhile()
 				return nil
 			})

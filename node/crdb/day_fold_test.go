@@ -18,9 +18,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -42,9 +42,9 @@ func (s *testStore) record(company, employee string, kind punch.Kind, at time.Ti
 }
 
 // rebuild folds all employees of a company for the dates, and returns how many days it wrote.
-func (s *testStore) rebuild(company string, from, to attendance.Date) timesheet.Progress {
+func (s *testStore) rebuild(company string, from, to attendance.Date) fold.Progress {
 	s.tb.Helper()
-	p, err := timesheet.Rebuild{
+	p, err := fold.Rebuild{
 		Home: foldHome, Company: company, From: from, To: to, Chunk: 10, Clock: time.Now,
 	}.Run(s.ctx, Present{s.DB})
 	if err != nil {
@@ -122,7 +122,7 @@ func TestPunchesBecomeDays(t *testing.T) {
 			t.Errorf("%d changes, want 2", n)
 		}
 		history, _, err := s.DayHistory(s.ctx, foldHome, company, "anna", date, 0)
-		if err != nil || len(history) != 2 || history[0].Seq != 1 || history[1].Kind != timesheet.ChangeDay {
+		if err != nil || len(history) != 2 || history[0].Seq != 1 || history[1].Kind != fold.ChangeDay {
 			t.Errorf("history %+v, %v; want two versions of the day", history, err)
 		}
 	})
@@ -268,8 +268,8 @@ func TestFoldsStopWhileTheCompanyMoves(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, home := range []region.Name{foldHome, "eu-west"} {
-			_, err := timesheet.Rebuild{Home: home, Company: company, From: date, To: date, Chunk: 10, Clock: time.Now}.Run(s.ctx, Present{s.DB})
-			if !errors.Is(err, timesheet.ErrMoving) && err != nil {
+			_, err := fold.Rebuild{Home: home, Company: company, From: date, To: date, Chunk: 10, Clock: time.Now}.Run(s.ctx, Present{s.DB})
+			if !errors.Is(err, fold.ErrMoving) && err != nil {
 				t.Errorf("fold in %s during the move: %v", home, err)
 			}
 		}
@@ -329,13 +329,13 @@ func TestACrashBetweenCommitAndFold(t *testing.T) {
 }
 
 // folder starts a folder of some companies that sweeps often.
-func (s *testStore) folder(companies ...string) *timesheet.Folder {
+func (s *testStore) folder(companies ...string) *fold.Folder {
 	s.tb.Helper()
 	s.awaitPolls() // the sweep is told of these companies at once, whereas a node lists them as old as their other rows
 	member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
-	cfg := timesheet.DefaultConfig("n", foldHome)
+	cfg := fold.DefaultConfig("n", foldHome)
 	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
-	f, err := timesheet.New(cfg, timesheet.Deps{
+	f, err := fold.New(cfg, fold.Deps{
 		Store: onlyCompany{s.DB, companies}, Present: Present{s.DB},
 		View:  func() *region.View { return region.NewView("n", []region.Member{member}) },
 		Homes: func() []region.Name { return []region.Name{foldHome} },
@@ -359,7 +359,7 @@ func TestMissedPunches(t *testing.T) {
 		missed := func(ids ...string) {
 			t.Helper()
 			list, err := s.Missed(s.ctx, foldHome, []string{"another", company},
-				timesheet.Recorded{From: today - 1, To: today + 1, After: now.Add(-time.Minute), Until: now.Add(time.Hour)}, 10)
+				fold.Recorded{From: today - 1, To: today + 1, After: now.Add(-time.Minute), Until: now.Add(time.Hour)}, 10)
 			got := make([]string, len(list))
 			for i := range list {
 				got[i] = list[i].Employee

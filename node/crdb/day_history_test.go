@@ -14,9 +14,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // correct stores an accepted correction.
@@ -46,7 +46,7 @@ func TestCancellingACorrectionLeavesAllItsDatesPending(t *testing.T) {
 	})
 }
 
-// TestAHistoryEndsLikeARebuild is one history of the model test in node/timesheet, on the real statements. Each run
+// TestAHistoryEndsLikeARebuild is one history of the model test in node/internal/fold, on the real statements. Each run
 // draws another history.
 func TestAHistoryEndsLikeARebuild(t *testing.T) {
 	longtest.Keep(t, "it holds the invariant that days can be derived again")
@@ -92,11 +92,11 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 				})
 			}
 		}
-		check := timesheet.Rebuild{
+		check := fold.Rebuild{
 			Home: foldHome, Company: company, From: first - 1, To: first + 3, Chunk: 9, Clock: time.Now,
 		}
 		for deadline := time.Now().Add(time.Minute); ; time.Sleep(500 * time.Millisecond) {
-			c := &timesheet.Comparison{Store: Present{s.DB}}
+			c := &fold.Comparison{Store: Present{s.DB}}
 			if _, err := check.Run(s.ctx, c); err == nil && c.Days > 0 && len(c.Differences) == 0 {
 				break
 			} else if time.Now().After(deadline) {
@@ -124,8 +124,8 @@ func TestAMoveBetweenInAndOutLeavesOneSession(t *testing.T) {
 		out.Punch.ID, out.Punch.At, out.Punch.Kind = punch.IDAt(at("16:00")), at("16:00"), punch.Out
 		out.Punch.Epoch = m.Epoch
 		wantCode(t, s.Writer("eu-west").Write(s.ctx, []punch.Item{out})[0], "")
-		work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: date, To: date}}}
-		if err := timesheet.FoldStale(s.ctx, Present{s.DB}, "eu-west", work); err != nil {
+		work := fold.Work{Company: company, Spans: []fold.Span{{Employee: "anna", From: date, To: date}}}
+		if err := fold.FoldStale(s.ctx, Present{s.DB}, "eu-west", work); err != nil {
 			t.Fatal(err)
 		}
 		day, revision := s.storedDay(company, "anna", date)

@@ -14,11 +14,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // ownChangesSQL reads the entries of the kind history.OwnPayKind whose last date, with which their subject ends, is not
@@ -128,13 +128,13 @@ func (s *ownPaySearch) keyNames() (names []string) {
 }
 
 func (s *ownPaySearch) queueAdjusted() {
-	s.Adjusted = make(map[string]timesheet.Span)
+	s.Adjusted = make(map[string]fold.Span)
 	var employee string
 	var from, to time.Time
 	q := s.v.queue(`SELECT a.employee_id, min(a.work_date), max(a.work_date) FROM adjustments AS a WHERE HERE(a) AND `+booked+`
 		GROUP BY a.employee_id`, s.Run.From.Time(), s.Run.To.Time())
 	forEach(q, []any{&employee, &from, &to}, func() error {
-		s.Adjusted[employee] = timesheet.Span{From: dateOf(from), To: dateOf(to)}
+		s.Adjusted[employee] = fold.Span{From: dateOf(from), To: dateOf(to)}
 		s.firstDate = min(s.firstDate, dateOf(from))
 		return nil
 	})

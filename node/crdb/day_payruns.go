@@ -12,8 +12,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Each of these selects an employee and a date in the run from $4 to $5.
@@ -182,7 +182,7 @@ func (v *companyView) scanExplainedAdjustment(row pgx.CollectableRow) (c payroll
 	if previous == nil {
 		return c, decodeDay(&c.Before, paidDay)
 	}
-	var before timesheet.Adjustment
+	var before fold.Adjustment
 	if err := json.Unmarshal([]byte(*previous), &before); err != nil {
 		return c, unknownDocument("adjustments", v.company, err)
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // The periods have gaps and any length, some are open, and some are named after another month.
@@ -54,7 +54,7 @@ func TestAdjustmentsAreFoundWithAndWithoutTheirColumn(t *testing.T) {
 		company := s.company(string(foldHome))
 		const from, to attendance.Date = 20_000, 20_030
 		for i, bookedOn := range []attendance.Date{from - 1, from, to, to + 1} {
-			a := timesheet.Adjustment{Employee: "anna", WorkDate: from - 900, BookedOn: bookedOn}
+			a := fold.Adjustment{Employee: "anna", WorkDate: from - 900, BookedOn: bookedOn}
 			for j, column := range []*time.Time{nil, new(bookedOn.Time())} { // release 0.6 writes NULL
 				s.exec(`INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at, booked_on)
 					VALUES ($1::text::crdb_internal_region, $2, '', 'anna', $3, $4, $5, now(), $6)`,

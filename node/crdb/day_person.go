@@ -12,20 +12,20 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // punchedAs says that punches under an id count for an employee at some times. The id is the employee's, or a badge.
 type punchedAs struct {
 	id string
-	timesheet.Times
+	fold.Times
 }
 
 // idsOf returns the ids under which an employee has punched before a time. The employee's own id comes first.
 func idsOf(ctx context.Context, v *companyView, employee string, end time.Time) ([]punchedAs, error) {
-	holdings := map[string][]timesheet.Holding{employee: nil}
+	holdings := map[string][]fold.Holding{employee: nil}
 	var s scannedHolding
 	ids := []string{employee}
 	take := func(q *pgx.QueuedQuery) {
@@ -46,7 +46,7 @@ func idsOf(ctx context.Context, v *companyView, employee string, end time.Time) 
 	err := v.tx.Flush(ctx)
 	var list []punchedAs
 	for _, id := range ids {
-		for _, t := range timesheet.CountsFor(holdings[id], id, employee, end) {
+		for _, t := range fold.CountsFor(holdings[id], id, employee, end) {
 			list = append(list, punchedAs{id, t})
 		}
 	}

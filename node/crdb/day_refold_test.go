@@ -8,10 +8,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days/checked"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -35,7 +35,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 		node := s.DB
 		want := func(when string, version int) {
 			t.Helper()
-			work := timesheet.Work{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: open, To: open}}}
+			work := fold.Work{Company: company, Spans: []fold.Span{{Employee: "anna", From: open, To: open}}}
 			sheet, err := Present{s.DB}.Look(s.ctx, foldHome, work, func(string) string { return "" })
 			s.must(err)
 			evidence, err := node.EvidenceOfPay(s.ctx, string(foldHome), company, []string{"anna"}, open, open)
@@ -47,7 +47,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 			if version == older {
 				doubts = []checked.Doubt{{Dates: checked.Dates{From: open, To: open}}}
 			}
-			compared := sheet.Days[timesheet.DayKey{Employee: "anna", Date: open}].Inputs.FoldVersion
+			compared := sheet.Days[fold.DayKey{Employee: "anna", Date: open}].Inputs.FoldVersion
 			sealed := evidence.Paid["anna"].Days[open].Folded.FoldVersion
 			if compared != version || sealed != version || !slices.Equal(facts.Doubts, doubts) {
 				t.Errorf("%s, the open day has the versions %d and %d and the doubts are %v, want %d and %v", when, compared, sealed, facts.Doubts, version, doubts)

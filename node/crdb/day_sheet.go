@@ -11,19 +11,19 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days/checked"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // loading says which parts of a sheet are read.
 type loading struct {
-	known timesheet.RulesVersions
+	known fold.RulesVersions
 	// back and forward are the days before and after the span whose punches are read.
 	back, forward attendance.Date
 	// documents also reads the stored days' documents, with which a fold compares its results, and the sources, by which
@@ -52,14 +52,14 @@ type loading struct {
 // loadAll reads everything that a fold needs. Its dates cover attendance.Rules.Window whichever day the week begins on:
 // up to 6 days back to the start of the week, 6 more for the overlapping week after a change of that day, and the 8 days
 // that a fold reads before a week.
-func loadAll(known timesheet.RulesVersions) loading {
+func loadAll(known fold.RulesVersions) loading {
 	return loading{known: known, back: 6 + 6 + 8, forward: 4, documents: true}
 }
 
 // loadInputs reads only the punches that can lie within the dates themselves, which is enough for attendance.InputsOf
 // because it does not pair punches into sessions. The margin is needed because shifts can move the boundary of a day by
 // up to 11 hours, and a time zone can be 14 hours from UTC.
-func loadInputs(known timesheet.RulesVersions) loading {
+func loadInputs(known fold.RulesVersions) loading {
 	return loading{known: known, back: 3, forward: 3, allPeriods: true}
 }
 
@@ -131,13 +131,13 @@ type employeeKey struct{ company, employee string }
 type sheetLoader struct {
 	db     *DB
 	home   region.Name
-	work   []timesheet.Work
+	work   []fold.Work
 	epochs map[string]int64
 	load   loading
 
-	sheets  []timesheet.Sheet
-	byName  map[string]*timesheet.Sheet
-	rows    map[employeeKey][]*timesheet.Row // the spans of an employee share what does not depend on dates
+	sheets  []fold.Sheet
+	byName  map[string]*fold.Sheet
+	rows    map[employeeKey][]*fold.Row // the spans of an employee share what does not depend on dates
 	keys    []employeeKey
 	first   attendance.Date // of all spans
 	last    attendance.Date
@@ -151,16 +151,16 @@ type sheetLoader struct {
 	searches  map[employeeKey]*correction.Search      // only of employees who have corrections
 	inherited map[employeeKey][]attendance.Correction // the voids of their badges
 
-	holdings      map[timesheet.Badge][]timesheet.Holding
+	holdings      map[fold.Badge][]fold.Holding
 	knownHoldings map[holdingKey]bool
-	held          map[employeeKey][]timesheet.Holding
+	held          map[employeeKey][]fold.Holding
 	erased        erased
 }
 
 // loadSheets reads the sheets of work, in its order.
 func (db *DB) loadSheets(
-	ctx context.Context, tx *dbconn.Tx, home region.Name, work []timesheet.Work, epochs map[string]int64, load loading,
-) ([]timesheet.Sheet, error) {
+	ctx context.Context, tx *dbconn.Tx, home region.Name, work []fold.Work, epochs map[string]int64, load loading,
+) ([]fold.Sheet, error) {
 	l := &sheetLoader{db: db, home: home, work: work, epochs: epochs, load: load}
 	l.prepare()
 	if err := l.readRoster(ctx, tx); err != nil {
@@ -182,26 +182,26 @@ func (db *DB) loadSheets(
 }
 
 func (l *sheetLoader) prepare() {
-	l.sheets = make([]timesheet.Sheet, len(l.work))
-	l.byName = make(map[string]*timesheet.Sheet, len(l.work))
-	l.rows = make(map[employeeKey][]*timesheet.Row)
+	l.sheets = make([]fold.Sheet, len(l.work))
+	l.byName = make(map[string]*fold.Sheet, len(l.work))
+	l.rows = make(map[employeeKey][]*fold.Row)
 	l.sources = make(map[string][]attendance.Source)
 	l.searches = make(map[employeeKey]*correction.Search)
 	l.inherited = make(map[employeeKey][]attendance.Correction)
 	l.punched = make(map[string]daySpan)
-	l.holdings = make(map[timesheet.Badge][]timesheet.Holding)
+	l.holdings = make(map[fold.Badge][]fold.Holding)
 	l.knownHoldings = make(map[holdingKey]bool)
-	l.held = make(map[employeeKey][]timesheet.Holding)
+	l.held = make(map[employeeKey][]fold.Holding)
 
 	for i := range l.work {
 		w := &l.work[i]
 		s := &l.sheets[i]
 		s.Company = w.Company
-		s.Days = make(map[timesheet.DayKey]timesheet.Stored)
-		s.Adjusted = make(map[timesheet.DayKey]string)
+		s.Days = make(map[fold.DayKey]fold.Stored)
+		s.Adjusted = make(map[fold.DayKey]string)
 		l.byName[w.Company] = s
 
-		s.Rows = make([]timesheet.Row, len(w.Spans))
+		s.Rows = make([]fold.Row, len(w.Spans))
 		for j, span := range w.Spans {
 			row := &s.Rows[j]
 			row.Company = w.Company
@@ -226,7 +226,7 @@ func (l *sheetLoader) prepare() {
 }
 
 // each calls set for the rows of an employee.
-func (l *sheetLoader) each(key employeeKey, set func(*timesheet.Row)) {
+func (l *sheetLoader) each(key employeeKey, set func(*fold.Row)) {
 	for _, row := range l.rows[key] {
 		set(row)
 	}
@@ -340,7 +340,7 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 			// If a newer release stored a zone that this one does not know, loc stays nil and the company's zone applies.
 			loc, _ = zone.Load(*zoneName)
 		}
-		l.each(k, func(r *timesheet.Row) {
+		l.each(k, func(r *fold.Row) {
 			r.Rostered = true
 			r.Location = loc
 			r.Postings = postings
@@ -354,7 +354,7 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 	var date time.Time
 	var schedule string
 	l.queue(b, assignmentsOfSQL, []any{company, employee}, []any{&k.company, &k.employee, &date, &schedule}, func() error {
-		l.each(k, func(r *timesheet.Row) {
+		l.each(k, func(r *fold.Row) {
 			r.Assignments = append(r.Assignments, attendance.Assignment{From: dateOf(date), Schedule: schedule})
 		})
 		return nil
@@ -365,7 +365,7 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 	// The six extra days reach to the end of the week.
 	window := []any{company, employee, (l.first - l.load.back).Time(), (l.last + l.load.forward + 6).Time()}
 	l.queue(b, absencesOfSQL, window, []any{&k.company, &k.employee, &date, &kind, &part, &minutes, &standard}, func() error {
-		l.each(k, func(r *timesheet.Row) {
+		l.each(k, func(r *fold.Row) {
 			r.Absences = append(r.Absences, attendance.Absence{Date: dateOf(date), Kind: kind, Part: attendance.Part(part), Minutes: minutes, Standard: standard})
 		})
 		return nil
@@ -377,7 +377,7 @@ func (l *sheetLoader) queueEmployees(b *pgx.Batch, company, employee []string) {
 	dates := []any{company, employee, l.first.Time(), l.last.Time()}
 	l.queue(b, adjustmentsOfSQL, dates, []any{&k.company, &k.employee, &date, &document}, func() error {
 		// The latest adjustment of a day comes last, and replaces the earlier ones.
-		l.byName[k.company].Adjusted[timesheet.DayKey{Employee: k.employee, Date: dateOf(date)}] = document
+		l.byName[k.company].Adjusted[fold.DayKey{Employee: k.employee, Date: dateOf(date)}] = document
 		return nil
 	})
 }
@@ -439,7 +439,7 @@ func (l *sheetLoader) queueDays(b *pgx.Batch) {
 	var (
 		k        employeeKey
 		workDate time.Time
-		st       timesheet.Stored
+		st       fold.Stored
 		seq      int64
 		again    *time.Time
 	)
@@ -453,7 +453,7 @@ func (l *sheetLoader) queueDays(b *pgx.Batch) {
 	l.queueAs(b, sql, args, targets, func() error {
 		st.FoldAgain = valueOf(again)
 		sheet := l.byName[k.company]
-		key := timesheet.DayKey{Employee: k.employee, Date: dateOf(workDate)}
+		key := fold.DayKey{Employee: k.employee, Date: dateOf(workDate)}
 		if position, found := l.positions[k.company]; found && st.Inputs.FoldVersion < attendance.FoldVersion {
 			row := refold.Row{Date: key.Date, Closed: isClosed(sheet.Periods, key.Date), Seq: seq, Fold: st.Inputs.FoldVersion}
 			st.Inputs.FoldVersion = position.VersionOf(row)

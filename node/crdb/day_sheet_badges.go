@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -33,7 +33,7 @@ JOIN badges AS b
 
 // scannedHolding reads the columns of a holding.
 type scannedHolding struct {
-	timesheet.Holding
+	fold.Holding
 	to *time.Time
 }
 
@@ -41,7 +41,7 @@ func (s *scannedHolding) targets() []any {
 	return []any{&s.Company, &s.ID, &s.Employee, &s.From, &s.to, &s.ChangedAt}
 }
 
-func (s *scannedHolding) holding() timesheet.Holding {
+func (s *scannedHolding) holding() fold.Holding {
 	h := s.Holding
 	h.To = valueOf(s.to)
 	return h
@@ -67,13 +67,13 @@ func (l *sheetLoader) queueBadges(b *pgx.Batch, company, employee []string) {
 }
 
 type holdingKey struct {
-	timesheet.Badge
+	fold.Badge
 	from int64 // in microseconds
 }
 
 // addHolding adds a holding unless it is known already. A holding is read twice if several of the employees have held
 // its badge, or if the badge's own id is among the spans.
-func (l *sheetLoader) addHolding(h timesheet.Holding) {
+func (l *sheetLoader) addHolding(h fold.Holding) {
 	key := holdingKey{h.Badge, h.From.UnixMicro()}
 	if l.knownHoldings[key] {
 		return
@@ -98,14 +98,14 @@ func (l *sheetLoader) idsOn(k employeeKey, first, last attendance.Date) []string
 // owner returns the employee for whom a punch under the id k counts, and the time since which the roster has said so. If
 // nobody held the id as a badge at that time, the owner is the id itself.
 func (l *sheetLoader) owner(k employeeKey, at time.Time) (employeeKey, time.Time) {
-	if h, found := timesheet.HolderAt(l.holdings[timesheet.Badge{Company: k.company, ID: k.employee}], at); found {
+	if h, found := fold.HolderAt(l.holdings[fold.Badge{Company: k.company, ID: k.employee}], at); found {
 		return employeeKey{k.company, h.Employee}, h.ChangedAt
 	}
 	return k, time.Time{}
 }
 
-// Holders implements timesheet.Store.
-func (db *DB) Holders(ctx context.Context, home region.Name, badges []timesheet.Badge) (list []timesheet.Holding, err error) {
+// Holders implements fold.Store.
+func (db *DB) Holders(ctx context.Context, home region.Name, badges []fold.Badge) (list []fold.Holding, err error) {
 	company := make([]string, len(badges))
 	id := make([]string, len(badges))
 	for i, b := range badges {

@@ -12,14 +12,14 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // sweptStore counts the sweeps that begin. It has only the released methods, so each one first asks for the roster.
 type sweptStore struct {
-	timesheet.Store
+	fold.Store
 	sweeps *atomic.Int64
 }
 
@@ -50,10 +50,10 @@ func TestBadgesCountForTheirHolders(t *testing.T) {
 		tap(card, 10, 11)
 		tap(card, 12, 16)
 		member := region.Member{Node: "n", Region: foldHome, State: region.Ready}
-		cfg := timesheet.DefaultConfig("n", foldHome)
+		cfg := fold.DefaultConfig("n", foldHome)
 		cfg.RecentEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, 100*time.Millisecond, 1
 		var sweeps atomic.Int64
-		f, err := timesheet.New(cfg, timesheet.Deps{
+		f, err := fold.New(cfg, fold.Deps{
 			Store: sweptStore{onlyCompany{s.DB, []string{company}}, &sweeps}, Present: Present{s.DB},
 			View:  func() *region.View { return region.NewView("n", []region.Member{member}) },
 			Homes: func() []region.Name { return []region.Name{foldHome} }, Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },

@@ -6,8 +6,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -91,7 +91,7 @@ func (l *sheetLoader) appendCorrection(k employeeKey, e *correction.Entry) {
 	if l.load.evidence != nil {
 		l.load.evidence.Decisions[e.ID] = e.Decided
 	}
-	l.each(k, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, e.Correction) })
+	l.each(k, func(r *fold.Row) { r.Corrections = append(r.Corrections, e.Correction) })
 }
 
 func (l *sheetLoader) addToSearch(k employeeKey, e *correction.Entry) {
@@ -127,7 +127,7 @@ func (l *sheetLoader) queueLinks(b *pgx.Batch) (gained bool) {
 			companyOfID = append(companyOfID, k.company)
 			ids = append(ids, id)
 		}
-		l.each(k, func(r *timesheet.Row) { r.Corrections = search.Found() })
+		l.each(k, func(r *fold.Row) { r.Corrections = search.Found() })
 	}
 	if len(low) > 0 {
 		l.queueEntries(b, correctionsByTargetSQL, []any{company, employee, low, high}, l.addToSearch)
@@ -147,7 +147,7 @@ func (l *sheetLoader) followLinks(ctx context.Context, tx *dbconn.Tx) error {
 			return nil
 		}
 		for _, k := range l.keys {
-			l.each(k, func(r *timesheet.Row) { r.Punches = nil })
+			l.each(k, func(r *fold.Row) { r.Punches = nil })
 		}
 		l.queuePunches(&b)
 		tx.QueueBatch(&b)

@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var (
@@ -224,9 +224,9 @@ func (c *tangle) correct(n int) {
 // lie so that the island is at an edge of their window.
 func (c *tangle) compare(island attendance.Date) (bounded, all int) {
 	from := max(island+attendance.Date(pickOne(c.dice, -3, -2, -1, 0, 1, 2, c.dice.IntN(36)-10)), attendance.MinDate)
-	work := timesheet.Work{Company: c.id}
+	work := fold.Work{Company: c.id}
 	for _, employee := range tangled {
-		work.Spans = append(work.Spans, timesheet.Span{Employee: employee, From: from, To: from + attendance.Date(c.dice.IntN(4))})
+		work.Spans = append(work.Spans, fold.Span{Employee: employee, From: from, To: from + attendance.Date(c.dice.IntN(4))})
 	}
 	unknown := func(string) string { return "" }
 	for _, load := range []loading{loadAll(unknown), loadInputs(unknown)} {

@@ -7,7 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 const erasuresOfSQL = `SELECT e.company_id, e.employee_id, e.since, e.until, e.kept_from
@@ -17,7 +17,7 @@ JOIN erasures AS e
 
 // erased is what a fold must leave alone.
 type erased struct {
-	times map[employeeKey][]timesheet.Times // the erased time spans of each id under which punches are stored
+	times map[employeeKey][]fold.Times // the erased time spans of each id under which punches are stored
 	// keptFrom is the first date that a fold may write. The empty employee stands for the whole company.
 	keptFrom map[employeeKey]attendance.Date
 }
@@ -25,12 +25,12 @@ type erased struct {
 // has reports whether a punch is covered by an erasure. Such a punch can exist again, because a device may have resent
 // it.
 func (e *erased) has(id employeeKey, at time.Time) bool {
-	return slices.ContainsFunc(e.times[id], func(t timesheet.Times) bool { return !at.Before(t.Since) && at.Before(t.Until) })
+	return slices.ContainsFunc(e.times[id], func(t fold.Times) bool { return !at.Before(t.Since) && at.Before(t.Until) })
 }
 
 // queueErased reads what is erased of the employees, their badges and their companies.
 func (l *sheetLoader) queueErased(b *pgx.Batch) {
-	l.erased = erased{times: make(map[employeeKey][]timesheet.Times), keptFrom: make(map[employeeKey]attendance.Date)}
+	l.erased = erased{times: make(map[employeeKey][]fold.Times), keptFrom: make(map[employeeKey]attendance.Date)}
 	ids := make(map[employeeKey]struct{}, 2*len(l.keys))
 	for _, k := range l.keys {
 		ids[k] = struct{}{}
@@ -45,7 +45,7 @@ func (l *sheetLoader) queueErased(b *pgx.Batch) {
 		id = append(id, k.employee)
 	}
 	var k employeeKey
-	var t timesheet.Times
+	var t fold.Times
 	var from time.Time
 	l.queue(b, erasuresOfSQL, []any{company, id}, []any{&k.company, &k.employee, &t.Since, &t.Until, &from}, func() error {
 		l.erased.times[k] = append(l.erased.times[k], t)
@@ -73,14 +73,14 @@ func (l *sheetLoader) leaveErased() {
 				s.Rows[j].From = expired
 			}
 		}
-		s.Rows = slices.DeleteFunc(s.Rows, func(r timesheet.Row) bool { return r.From > r.To })
+		s.Rows = slices.DeleteFunc(s.Rows, func(r fold.Row) bool { return r.From > r.To })
 	}
 }
 
 // wrongClock returns the expired part of a row, up to last, with only the punches that need review, or a row without
 // dates if there are none. A terminal whose clock was reset to 1970 may have made such a punch yesterday, and a person
 // must see it. The punch adds nothing to any totals.
-func wrongClock(r timesheet.Row, last attendance.Date) timesheet.Row {
+func wrongClock(r fold.Row, last attendance.Date) fold.Row {
 	r.To = min(r.To, last)
 	r.Fill = false
 	r.Punches = slices.DeleteFunc(slices.Clone(r.Punches), func(p attendance.Punch) bool { return !p.Review })

@@ -11,9 +11,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -178,7 +178,7 @@ func (l *sheetLoader) queuePunchesOf(
 		}
 		// An employee's spans share one list, because a copy for each would multiply the memory of a flood.
 		punches := append(l.rows[owner][0].Punches, p) //nolint:gocritic // assigned to every span below
-		l.each(owner, func(r *timesheet.Row) {
+		l.each(owner, func(r *fold.Row) {
 			r.Punches = punches
 			for _, t := range [...]time.Time{recordedAt, since} {
 				if t.After(r.NewestPunch) {
@@ -242,7 +242,7 @@ func (l *sheetLoader) queueRange(b *pgx.Batch, g *idsOfDays, targets []any, scan
 // window, the time spans of shifted sources, and the targets of corrections, with a margin because a punch's time lies
 // within a day of the date in its id. Days of the window before the company's first punch and after its last one are left
 // out.
-func (l *sheetLoader) daysOf(rows []*timesheet.Row) map[attendance.Date]struct{} {
+func (l *sheetLoader) daysOf(rows []*fold.Row) map[attendance.Date]struct{} {
 	seen := make(map[attendance.Date]struct{})
 	company := rows[0].Company
 	punched := l.punched[company]

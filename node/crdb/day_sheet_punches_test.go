@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestAFoldLooksUpDaysWithPunchesAlone holds what a fold costs the database: a look-up for each employee and day.
@@ -20,7 +20,7 @@ func TestAFoldLooksUpDaysWithPunchesAlone(t *testing.T) {
 		today := dateOf(item.Punch.ID.Day())
 		l := &sheetLoader{db: s.DB, home: "eu-west", load: loadAll(func(string) string { return "" })}
 		for _, c := range []string{company, quiet} {
-			l.work = append(l.work, timesheet.Work{Company: c, Spans: slices.Repeat([]timesheet.Span{{Employee: "bert", From: today - 3, To: today + 1}}, 9)})
+			l.work = append(l.work, fold.Work{Company: c, Spans: slices.Repeat([]fold.Span{{Employee: "bert", From: today - 3, To: today + 1}}, 9)})
 		}
 		l.prepare()
 		tx, err := s.admin.Begin(s.ctx)
@@ -51,7 +51,7 @@ func TestAFoldReadsEachEntryOfAReturningBadgeOnce(t *testing.T) {
 				VALUES ('eu-west', $1, 'spare', $2, 'anna', now())`, company, d.Time())))
 		}
 		l := &sheetLoader{db: s.DB, home: "eu-west", load: loadAll(func(string) string { return "" })}
-		l.work = []timesheet.Work{{Company: company, Spans: []timesheet.Span{{Employee: "anna", From: today, To: today}}}}
+		l.work = []fold.Work{{Company: company, Spans: []fold.Span{{Employee: "anna", From: today, To: today}}}}
 		l.prepare()
 		tx, err := s.admin.Begin(s.ctx)
 		s.must(err)
@@ -71,7 +71,7 @@ func TestAFoldReadsEachEntryOfAReturningBadgeOnce(t *testing.T) {
 func TestARangeReadsThePunchesThatLookupsRead(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("eu-west")
-		work := timesheet.Work{Company: company}
+		work := fold.Work{Company: company}
 		for _, employee := range []string{"mia", "Zoe", "unlisted", "zed", "anna"} { // in the order of no collation
 			item := s.item(company, "eu-west", employee)
 			item.Sender.Subject = employee
@@ -84,7 +84,7 @@ func TestARangeReadsThePunchesThatLookupsRead(t *testing.T) {
 					SELECT crdb_region, company_id, employee_id, day, punch_id, 'near', now() FROM punches WHERE company_id = $1 AND employee_id = $2`, company, employee)
 			}
 			if today := dateOf(item.ID.Day()); employee != "unlisted" {
-				work.Spans = append(work.Spans, timesheet.Span{Employee: employee, From: today, To: today})
+				work.Spans = append(work.Spans, fold.Span{Employee: employee, From: today, To: today})
 			}
 		}
 		for _, neighbours := range []bool{false, true} {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 var shiftsOfSQL = `SELECT s.company_id, s.employee_id, s.date, ` + ruleText("s") + `
@@ -27,7 +27,7 @@ func (l *sheetLoader) queueShifts(b *pgx.Batch, company, employee []string) {
 			return err
 		}
 		s := attendance.DatedShift{Date: dateOf(date), Shift: shift}
-		l.each(k, func(r *timesheet.Row) { r.Shifts = append(r.Shifts, s) })
+		l.each(k, func(r *fold.Row) { r.Shifts = append(r.Shifts, s) })
 		return nil
 	})
 }

@@ -5,8 +5,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // badgeVoidsSQL reads the voids that are filed under the ids of badges, each with the employee of its target if that is a
@@ -41,7 +41,7 @@ func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
 		}
 		void := c.entry()
 		var heirs []string
-		for _, h := range l.holdings[timesheet.Badge{Company: of, ID: void.Employee}] {
+		for _, h := range l.holdings[fold.Badge{Company: of, ID: void.Employee}] {
 			inherits := c.madeAt.Before(h.ChangedAt) && h.Reaches(void.WorkDate-slack, void.WorkDate+slack)
 			if inherits && h.Employee != void.Employee && !slices.Contains(heirs, h.Employee) {
 				heirs = append(heirs, h.Employee)
@@ -60,6 +60,6 @@ func (l *sheetLoader) queueBadgeVoids(b *pgx.Batch) {
 // inheritVoids adds the voids that queueBadgeVoids has found to the corrections of the holders.
 func (l *sheetLoader) inheritVoids() {
 	for k, voids := range l.inherited {
-		l.each(k, func(r *timesheet.Row) { r.Corrections = append(r.Corrections, voids...) })
+		l.each(k, func(r *fold.Row) { r.Corrections = append(r.Corrections, voids...) })
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
-// This file holds the reads of node/timesheet's sweep. On CockroachDB the large ones are follower reads, which come from
+// This file holds the reads of node/internal/fold's sweep. On CockroachDB the large ones are follower reads, which come from
 // the nearest replica and are a few seconds old.
 
 // sweepOldStrings is sweepStrings as a follower read.
@@ -29,21 +29,21 @@ func (db *DB) sweepStrings(ctx context.Context, sql string, args ...any) (list [
 	return list, err
 }
 
-// Companies implements timesheet.Store.
+// Companies implements fold.Store.
 func (db *DB) Companies(ctx context.Context, home region.Name, after string, limit int) ([]string, error) {
 	return db.sweepOldStrings(ctx, `SELECT company_id FROM homes
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id > $2 AND moving_from IS NULL ORDER BY company_id LIMIT $3`,
 		string(home), after, limit)
 }
 
-// Employees implements timesheet.Store.
+// Employees implements fold.Store.
 func (db *DB) Employees(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
 	return db.sweepOldStrings(ctx, `SELECT employee_id FROM employees
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND employee_id > $3 ORDER BY employee_id LIMIT $4`,
 		string(home), company, after, limit)
 }
 
-// Punched implements timesheet.Store.
+// Punched implements fold.Store.
 func (db *DB) Punched(ctx context.Context, home region.Name, company string, day attendance.Date, after string, limit int) ([]string, error) {
 	return db.sweepOldStrings(ctx, punchedSQL, string(home), company, day.Time(), after, limit)
 }
@@ -52,7 +52,7 @@ const punchedSQL = `SELECT DISTINCT employee_id FROM punches
 	WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day = $3 AND employee_id > $4
 	ORDER BY employee_id LIMIT $5`
 
-// OnDate implements timesheet.Store.
+// OnDate implements fold.Store.
 func (db *DB) OnDate(ctx context.Context, home region.Name, company string, date attendance.Date, after string, limit int) ([]string, error) {
 	return db.sweepOldStrings(ctx, `SELECT employee_id FROM (
 		(SELECT DISTINCT employee_id FROM punches
@@ -69,19 +69,19 @@ func (db *DB) OnDate(ctx context.Context, home region.Name, company string, date
 // because an operator who rebuilds after an import expects the imported punches to count.
 type Present struct{ *DB }
 
-// Punched implements timesheet.Store.
+// Punched implements fold.Store.
 func (p Present) Punched(ctx context.Context, home region.Name, company string, day attendance.Date, after string, limit int) ([]string, error) {
 	return p.sweepStrings(ctx, punchedSQL, string(home), company, day.Time(), after, limit)
 }
 
-// Look implements timesheet.Store.
-func (p Present) Look(ctx context.Context, home region.Name, work timesheet.Work, known timesheet.RulesVersions) (timesheet.Sheet, error) {
+// Look implements fold.Store.
+func (p Present) Look(ctx context.Context, home region.Name, work fold.Work, known fold.RulesVersions) (fold.Sheet, error) {
 	return p.readSheet(ctx, home, work, loadInputs(known), true)
 }
 
-// Everyone implements timesheet.SettleStore. The primary key of punches has the day before the employee, so it reads a
+// Everyone implements fold.SettleStore. The primary key of punches has the day before the employee, so it reads a
 // page of ids for each day, all in one round trip, and merges the pages.
-func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int) (ids []string, err error) {
+func (p Present) Everyone(ctx context.Context, s fold.Settlement, limit int) (ids []string, err error) {
 	err = p.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		return p.snapshot(ctx, pool, true, func(tx *dbconn.Tx) error {
 			ids = nil
@@ -109,7 +109,7 @@ func (p Present) Everyone(ctx context.Context, s timesheet.Settlement, limit int
 	return p.sweepStrings(ctx, `SELECT u.id FROM unnest($1::text[]) AS u (id) WHERE $2 = '' OR u.id <= $2 ORDER BY u.id LIMIT $3`, ids, s.Until, limit)
 }
 
-// Folded implements timesheet.Store.
+// Folded implements fold.Store.
 func (db *DB) Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
 	return db.sweepStrings(ctx, db.foldedSQL(), string(home), company, after, limit)
 }
@@ -130,7 +130,7 @@ func (db *DB) foldedSQL() string {
 		ORDER BY employee_id LIMIT $4`
 }
 
-// Dates implements timesheet.Store.
+// Dates implements fold.Store.
 func (db *DB) Dates(
 	ctx context.Context, home region.Name, company, employee string, from, to attendance.Date,
 ) (list []attendance.Date, err error) {
@@ -147,7 +147,7 @@ func (db *DB) Dates(
 	return list, err
 }
 
-// FirstDay implements timesheet.Store. It is not a poll, because a preview asks only once, often just after an import.
+// FirstDay implements fold.Store. It is not a poll, because a preview asks only once, often just after an import.
 func (db *DB) FirstDay(ctx context.Context, home region.Name, company string) (day attendance.Date, found bool, err error) {
 	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		found = false
@@ -191,10 +191,10 @@ WHERE d.company_id IS NULL
 LIMIT $7`)
 }
 
-// Missed implements timesheet.Store.
+// Missed implements fold.Store.
 func (db *DB) Missed(
-	ctx context.Context, home region.Name, companies []string, punches timesheet.Recorded, limit int,
-) (list []timesheet.Due, err error) {
+	ctx context.Context, home region.Name, companies []string, punches fold.Recorded, limit int,
+) (list []fold.Due, err error) {
 	err = db.query(ctx, backgroundLane, func(ctx context.Context, pool *pool) error {
 		rows, err := pool.Query(ctx, db.missedSQL(),
 			string(home), companies, punches.From.Time(), punches.To.Time(), punches.After, punches.Until, limit)
@@ -207,15 +207,15 @@ func (db *DB) Missed(
 	return list, err
 }
 
-func scanDue(row pgx.CollectableRow) (d timesheet.Due, err error) {
+func scanDue(row pgx.CollectableRow) (d fold.Due, err error) {
 	var date time.Time
 	err = row.Scan(&d.Company, &d.Employee, &date)
 	d.Date = dateOf(date)
 	return d, err
 }
 
-// Pending implements timesheet.Store.
-func (db *DB) Pending(ctx context.Context, home region.Name, companies []string, limit int) (list []timesheet.Pending, err error) {
+// Pending implements fold.Store.
+func (db *DB) Pending(ctx context.Context, home region.Name, companies []string, limit int) (list []fold.Pending, err error) {
 	err = db.query(ctx, backgroundLane, db.withoutWaiting(func(ctx context.Context, q querier) error {
 		rows, err := q.Query(ctx, `SELECT company_id, employee_id, from_date, to_date, mark FROM pending
 			WHERE crdb_region = $1::text::crdb_internal_region AND company_id = ANY ($2) ORDER BY company_id, employee_id LIMIT $3`,
@@ -229,7 +229,7 @@ func (db *DB) Pending(ctx context.Context, home region.Name, companies []string,
 	return list, err
 }
 
-func scanPending(row pgx.CollectableRow) (p timesheet.Pending, err error) {
+func scanPending(row pgx.CollectableRow) (p fold.Pending, err error) {
 	var from, to time.Time
 	err = row.Scan(&p.Company, &p.Employee, &from, &to, &p.Mark)
 	p.From = dateOf(from)

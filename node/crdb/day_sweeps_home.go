@@ -9,8 +9,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -23,17 +23,17 @@ func (db *DB) ofListed() string {
 	return ` AS t WHERE t.crdb_region = $1::text::crdb_internal_region AND t.company_id = u.company_id` + db.dialect(` AND t.company_id = ANY ($2)`, ``)
 }
 
-// RuleCache implements timesheet.Store.
+// RuleCache implements fold.Store.
 func (db *DB) RuleCache() *storedrules.Cache { return db.rules }
 
-// DueAtHome implements timesheet.Store.
+// DueAtHome implements fold.Store.
 func (db *DB) DueAtHome(
-	ctx context.Context, home region.Name, at time.Time, after timesheet.Due, until time.Time, limit int,
-) (list []timesheet.Due, last time.Time, err error) {
+	ctx context.Context, home region.Name, at time.Time, after fold.Due, until time.Time, limit int,
+) (list []fold.Due, last time.Time, err error) {
 	const key = `fold_again_at, company_id, employee_id, work_date`
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		list = nil
-		var d timesheet.Due
+		var d fold.Due
 		var date time.Time
 		return eachRow(ctx, q, `SELECT `+key+` FROM days WHERE crdb_region = $1::text::crdb_internal_region
 			AND (`+key+`) > ($2::timestamptz, $3::text, $4::text, $5::date) AND fold_again_at <= $6 ORDER BY `+key+` LIMIT $7`,
@@ -50,7 +50,7 @@ func (db *DB) DueAtHome(
 	return list, last, err
 }
 
-// WithPending implements timesheet.Store.
+// WithPending implements fold.Store.
 func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time) (companies []string, err error) {
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
 		companies, err = queryStrings(ctx, q, `SELECT DISTINCT company_id FROM pending WHERE `+acrossHome+` AND added_at > $2`, string(home), since)
@@ -59,9 +59,9 @@ func (db *DB) WithPending(ctx context.Context, home region.Name, since time.Time
 	return companies, err
 }
 
-// Done implements timesheet.Store. It skips a company that is moving, whose rows in pending move with it and are
+// Done implements fold.Store. It skips a company that is moving, whose rows in pending move with it and are
 // folded again at its new home.
-func (db *DB) Done(ctx context.Context, home region.Name, rows []timesheet.Pending) error {
+func (db *DB) Done(ctx context.Context, home region.Name, rows []fold.Pending) error {
 	employees := make(map[string][]string)
 	marks := make(map[string][][16]byte)
 	// The ids and the marks can be matched as two separate lists, because each row has a unique mark.
@@ -94,8 +94,8 @@ const smallCompanySQL = `SELECT employee_id, count(*) FROM (
 	UNION ALL (SELECT employee_id FROM days WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2
 		AND work_date BETWEEN $3 AND $4 ORDER BY work_date LIMIT $6)) AS found GROUP BY 1`
 
-// SmallCompanies implements timesheet.Store.
-func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []timesheet.Work, roster bool) (ids map[string][]string, err error) {
+// SmallCompanies implements fold.Store.
+func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []fold.Work, roster bool) (ids map[string][]string, err error) {
 	const mostRows = 5000 // a month of 30 people
 	if len(work) == 0 {
 		return nil, nil
@@ -126,8 +126,8 @@ func (db *DB) SmallCompanies(ctx context.Context, home region.Name, work []times
 	return ids, nil
 }
 
-// LookAtAll implements timesheet.Store.
-func (db *DB) LookAtAll(ctx context.Context, home region.Name, work []timesheet.Work, known timesheet.RulesVersions) (sheets []timesheet.Sheet, err error) {
+// LookAtAll implements fold.Store.
+func (db *DB) LookAtAll(ctx context.Context, home region.Name, work []fold.Work, known fold.RulesVersions) (sheets []fold.Sheet, err error) {
 	if len(work) == 0 {
 		return nil, nil
 	}

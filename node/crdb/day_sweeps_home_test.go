@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Nothing is pending here, so only the first sweep finds the people, and only the index their due days.
@@ -45,7 +45,7 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 
 		s.exec(`UPDATE days SET fold_again_at = '2026-01-01'`)
 		s.awaitPolls()
-		seen := []timesheet.Due{{}}
+		seen := []fold.Due{{}}
 		for at := attendance.MinDate.Time(); !at.IsZero(); {
 			page, last, err := s.DB.DueAtHome(s.ctx, foldHome, at, seen[len(seen)-1], time.Now(), 100)
 			if seen, at = slices.Concat(seen, page), last; err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -22,8 +22,8 @@ const saveSweepsSQL = `UPDATE timesheets SET swept = u.swept FROM unnest($2::tex
 	WHERE timesheets.crdb_region = $1::text::crdb_internal_region AND timesheets.company_id = u.company_id
 		AND timesheets.company_id = ANY ($2)`
 
-// SaveSweeps implements timesheet.Store.
-func (db *DB) SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]timesheet.Sweep) error {
+// SaveSweeps implements fold.Store.
+func (db *DB) SaveSweeps(ctx context.Context, home region.Name, sweeps map[string]fold.Sweep) error {
 	err := db.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
 		locks, err := db.lockSheets(ctx, tx, home, slices.Sorted(maps.Keys(sweeps)))
 		if err != nil {
@@ -44,9 +44,9 @@ func (db *DB) SaveSweeps(ctx context.Context, home region.Name, sweeps map[strin
 }
 
 // decodeSweep returns an empty Sweep for a document that it cannot read, which only causes work to be repeated.
-func decodeSweep(document string) (s timesheet.Sweep) {
+func decodeSweep(document string) (s fold.Sweep) {
 	if document == "" || json.Unmarshal([]byte(document), &s) != nil {
-		return timesheet.Sweep{}
+		return fold.Sweep{}
 	}
 	return s
 }
@@ -73,12 +73,12 @@ func (v *companyView) queuePosition() *refold.Position {
 // lateCommit allows for a change whose time precedes a sweep that could not see it yet, and for the error of a node's clock.
 const lateCommit = 2 * time.Minute
 
-// Sweeps implements timesheet.Store. It may miss a change of the last seconds, which the table pending then reports.
-func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]timesheet.Sweep, err error) {
+// Sweeps implements fold.Store. It may miss a change of the last seconds, which the table pending then reports.
+func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) (sweeps map[string]fold.Sweep, err error) {
 	sql := `SELECT u.company_id, ` + db.sweptColumn() + `, coalesce((SELECT t.next_seq FROM timesheets` + db.ofListed() + `), 0),
 		coalesce((SELECT t.epoch FROM homes` + db.ofListed() + `), 0), ` + db.rulesVersionColumns() + ` FROM unnest($2::text[]) AS u (company_id)`
 	err = db.poll(ctx, backgroundLane, func(ctx context.Context, q querier) error {
-		sweeps = make(map[string]timesheet.Sweep)
+		sweeps = make(map[string]fold.Sweep)
 		var company, document string
 		var nextSeq int64
 		var rules rulesVersion
@@ -88,7 +88,7 @@ func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) 
 			s := decodeSweep(document)
 			s.NextSeq = nextSeq
 			if s.Rules != rules.String() || !s.Until.After(time.Now()) {
-				s.Handover = timesheet.Handover{}
+				s.Handover = fold.Handover{}
 			} else if earliest.IsZero() || s.Began.Before(earliest) {
 				earliest = s.Began
 			}
@@ -102,7 +102,7 @@ func (db *DB) Sweeps(ctx context.Context, home region.Name, companies []string) 
 		return eachRow(ctx, q, `SELECT company_id, max(changed_at) FROM employees WHERE `+acrossHome+` AND changed_at > $2 GROUP BY 1`,
 			[]any{string(home), earliest.Add(-lateCommit)}, []any{&company, &changed}, func() error {
 				if s, asked := sweeps[company]; asked && changed.After(s.Began.Add(-lateCommit)) {
-					s.Handover = timesheet.Handover{}
+					s.Handover = fold.Handover{}
 					sweeps[company] = s
 				}
 				return nil

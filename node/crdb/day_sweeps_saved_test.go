@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
@@ -28,11 +28,11 @@ func TestTheHandoverOfASweepEndsWithAnyChange(t *testing.T) {
 		}
 		companies := slices.Collect(maps.Keys(changeOf))
 		node := s.mustOpenForBackground(NodeRole)
-		var notes map[string]timesheet.Sweep
+		var notes map[string]fold.Sweep
 		hasNotes := func(want int) func() bool {
 			return func() bool {
 				notes, _ = node.Sweeps(s.ctx, foldHome, companies)
-				maps.DeleteFunc(notes, func(_ string, s timesheet.Sweep) bool { return s.Handover == timesheet.Handover{} })
+				maps.DeleteFunc(notes, func(_ string, s fold.Sweep) bool { return s.Handover == fold.Handover{} })
 				return len(notes) == want
 			}
 		}

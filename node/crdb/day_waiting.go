@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -50,7 +50,7 @@ func scanWaitingDay(row pgx.CollectableRow) (s inbox.Stored, err error) {
 	if err := row.Scan(&date, &s.Employee, &s.Name, &s.Team, &adjusted, &document); err != nil {
 		return s, err
 	}
-	var latest timesheet.Adjustment
+	var latest fold.Adjustment
 	if adjusted {
 		err = json.Unmarshal([]byte(document), &latest)
 	} else {
@@ -65,8 +65,8 @@ func scanWaitingDay(row pgx.CollectableRow) (s inbox.Stored, err error) {
 
 // DayFolds reads, in one snapshot, what is needed to fold some days. Like ExplainDay it uses the reads pool, because people
 // must not hold up the background folds.
-func (db *DB) DayFolds(ctx context.Context, home, company string, keys []timesheet.DayKey) (*inbox.Folds, error) {
-	var sheet timesheet.Sheet
+func (db *DB) DayFolds(ctx context.Context, home, company string, keys []fold.DayKey) (*inbox.Folds, error) {
+	var sheet fold.Sheet
 	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if err := v.refuseIfMoving(time.Second); err != nil {
 			return err
@@ -81,18 +81,18 @@ func (db *DB) DayFolds(ctx context.Context, home, company string, keys []timeshe
 }
 
 // loadDays reads what the folds of single days need.
-func (db *DB) loadDays(ctx context.Context, v *companyView, keys []timesheet.DayKey) (timesheet.Sheet, error) {
+func (db *DB) loadDays(ctx context.Context, v *companyView, keys []fold.DayKey) (fold.Sheet, error) {
 	load := loadAll(func(string) string { return "" })
 	load.documents = false
-	work := []timesheet.Work{{Company: v.company, Spans: inbox.SpansOf(keys)}}
+	work := []fold.Work{{Company: v.company, Spans: inbox.SpansOf(keys)}}
 	sheets, err := db.loadSheets(ctx, v.tx, region.Name(v.home), work, nil, load)
 	if err != nil {
-		return timesheet.Sheet{}, err
+		return fold.Sheet{}, err
 	}
 	return sheets[0], nil
 }
 
-func (l *factLoader) loadDays(ctx context.Context, keys []timesheet.DayKey) error {
+func (l *factLoader) loadDays(ctx context.Context, keys []fold.DayKey) error {
 	if len(keys) == 0 {
 		return nil
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -98,7 +98,7 @@ func (db *DB) ImportsOf(ctx context.Context, home, company string, employees, im
 }
 
 // queueVoids reads the voids of some people's dates.
-func (l *factLoader) queueVoids(spans []timesheet.Span) {
+func (l *factLoader) queueVoids(spans []fold.Span) {
 	for _, s := range spans {
 		q := l.v.queue(correctionRows+` AND c.employee_id = $4 AND c.work_date BETWEEN $5 AND $6 AND c.op = 'void'`, s.Employee, s.From.Time(), s.To.Time())
 		each(q, scanCorrection, func(e *correction.Entry) { l.Corrections[e.ID] = *e })

@@ -8,9 +8,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Row is a stored punch, together with the region that holds it.
@@ -73,7 +73,7 @@ func (db *DB) FindRows(ctx context.Context, company string, id punch.ID) (rows [
 
 // ChangesWith returns the changes of a company whose document names the punch: days that count it, and corrections. It
 // returns NotHome when the company has another home.
-func (db *DB) ChangesWith(ctx context.Context, home, company string, id punch.ID) (list []timesheet.Change, err error) {
+func (db *DB) ChangesWith(ctx context.Context, home, company string, id punch.ID) (list []fold.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		// A punch counts on the day before or after its own, when a shift spans midnight.
 		list, err = collect(ctx, v, scanChange, `SELECT c.seq, c.kind, c.employee_id, c.work_date, c.document, c.changed_at FROM changes AS c

@@ -16,9 +16,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -193,17 +193,17 @@ func scanRemindableDay(row pgx.CollectableRow) (day attendance.Day, err error) {
 func (db *DB) FoldReminded(
 	ctx context.Context, home, company string, list []*notify.Notice, now time.Time,
 ) (rules board.Company, _ map[string]notify.Folded, err error) {
-	spans := make(map[string]timesheet.Span)
+	spans := make(map[string]fold.Span)
 	for _, n := range list {
 		span, found := spans[n.Employee]
 		if !found {
-			span = timesheet.Span{Employee: n.Employee, From: attendance.MaxDate, To: attendance.MinDate}
+			span = fold.Span{Employee: n.Employee, From: attendance.MaxDate, To: attendance.MinDate}
 		}
 		span.From = min(span.From, n.From-1)
 		span.To = max(span.To, n.From)
 		spans[n.Employee] = span
 	}
-	var sheet timesheet.Sheet
+	var sheet fold.Sheet
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		rules = board.Company{}
 		v.queueCompanyRules(&rules)

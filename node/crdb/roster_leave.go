@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const leaveSQL = `SELECT r.document, '' FROM leave_requests AS r WHERE HERE(r) AND `
@@ -52,7 +52,7 @@ func (db *DB) LeaveRequests(ctx context.Context, home string, q leave.Query) (li
 
 // LeaveAccount reads the leave of the span's employee.
 func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *leave.Account, err error) {
-	accounts, err := db.readLeave(ctx, home, s.Company, []leaveRead{{Span: timesheet.Span{Employee: s.Employee, From: s.From, To: s.To}}})
+	accounts, err := db.readLeave(ctx, home, s.Company, []leaveRead{{Span: fold.Span{Employee: s.Employee, From: s.From, To: s.To}}})
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *l
 
 // leaveRead names the dates of one person's account, and says whether it needs the hours worked.
 type leaveRead struct {
-	timesheet.Span
+	fold.Span
 	worked bool
 }
 
@@ -77,7 +77,7 @@ func (db *DB) readLeave(ctx context.Context, home, company string, reads []leave
 }
 
 func (db *DB) leaveAccount(ctx context.Context, v *companyView, s board.Span, worked bool) (*leave.Account, error) {
-	accounts, err := db.leaveAccounts(ctx, v, []leaveRead{{timesheet.Span{Employee: s.Employee, From: s.From, To: s.To}, worked}})
+	accounts, err := db.leaveAccounts(ctx, v, []leaveRead{{fold.Span{Employee: s.Employee, From: s.From, To: s.To}, worked}})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRe
 	accounts := make([]*leave.Account, len(reads))
 	byEmployee := make(map[string]*leave.Account, len(reads))
 	employees := make([]string, len(reads))
-	spans := make([]timesheet.Span, len(reads))
+	spans := make([]fold.Span, len(reads))
 	for i, read := range reads {
 		a := new(leave.Account)
 		into(&a.Pending, v.scanLeave, v.queue(leaveSQL+`r.employee_id = $4 AND r.state = 'pending'`, read.Employee))
@@ -131,12 +131,12 @@ func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRe
 
 // LeaveDays returns the working days that each stretch covers.
 func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
-	spans := make([]timesheet.Span, len(list))
+	spans := make([]fold.Span, len(list))
 	for i, s := range list {
-		spans[i] = timesheet.Span{Employee: s.Employee, From: s.Absences[0].Date, To: s.Absences[len(s.Absences)-1].Date}
+		spans[i] = fold.Span{Employee: s.Employee, From: s.Absences[0].Date, To: s.Absences[len(s.Absences)-1].Date}
 	}
 	var set *attendance.RuleSet
-	var rows []timesheet.Row
+	var rows []fold.Row
 	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
 		set = v.queueRules()
 		rows, err = db.timelines(ctx, v.last(), spans)

@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Each payout, manual entry and opening balance is one of a person's documents, named by its id.
@@ -124,16 +124,16 @@ func (db *DB) LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery
 	return accounts, nil
 }
 
-func calendarYear(employee string, date attendance.Date) timesheet.Span {
+func calendarYear(employee string, date attendance.Date) fold.Span {
 	year := date.Time().Year()
-	return timesheet.Span{Employee: employee, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
+	return fold.Span{Employee: employee, From: leave.NewYear(year), To: leave.NewYear(year+1) - 1}
 }
 
 // neededBy returns what must be read for the balances of an account's year.
 func neededBy(a *leave.Account, employee string) leaveRead {
 	from, worked := a.Reach()
 	last := min(a.Company.YearStarts.Last(a.Year), attendance.MaxDate)
-	return leaveRead{timesheet.Span{Employee: employee, From: from, To: last}, worked}
+	return leaveRead{fold.Span{Employee: employee, From: from, To: last}, worked}
 }
 
 func (r leaveRead) covers(needed leaveRead) bool {
@@ -194,7 +194,7 @@ func (l *factLoader) loadBalance(ctx context.Context, n *change.NeedsBalance) er
 }
 
 // queueWorked reads the seconds worked by date. An adjustment counts on the date that it corrects.
-func (v *companyView) queueWorked(s timesheet.Span) map[attendance.Date]int64 {
+func (v *companyView) queueWorked(s fold.Span) map[attendance.Date]int64 {
 	const columns = `SELECT t.work_date, t.document FROM `
 	const where = ` AS t WHERE HERE(t) AND t.employee_id = $4 AND t.work_date BETWEEN $5 AND $6`
 	worked := make(map[attendance.Date]int64)

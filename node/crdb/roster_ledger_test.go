@@ -7,10 +7,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestLedgersSurviveRetention(t *testing.T) {
@@ -35,7 +35,7 @@ func TestLedgersSurviveRetention(t *testing.T) {
 		s.record(company, "anna", punch.Out, at("16:00"))
 		want := func(when string) {
 			t.Helper()
-			must(nil, timesheet.Settlement{Home: foldHome, Company: company, From: date + 4, To: date + 4, Balances: true}.Run(s.ctx, Present{s.DB}))
+			must(nil, fold.Settlement{Home: foldHome, Company: company, From: date + 4, To: date + 4, Balances: true}.Run(s.ctx, Present{s.DB}))
 			list, err := s.FlexitimeBalances(s.ctx, home, ledger.FlexitimeQuery{Company: company, Date: date + 4, Limit: 1})
 			must(list, err)
 			next := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, From: leave.NewYear(year + 1), To: leave.NewYear(year+2) - 1}

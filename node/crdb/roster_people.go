@@ -15,7 +15,7 @@ const (
 	peopleSQL = `SELECT e.employee_id, e.name, e.pin_hash IS NOT NULL, e.code_secret::text FROM employees AS e
 		WHERE HERE(e) AND e.employee_id > $4::text AND (e.active_from IS NULL OR e.active_from < now() + '1 day'::interval)
 		AND (e.active_to IS NULL OR e.active_to > now())`
-	// heldNowSQL reads the badges of these people. As in timesheet.HolderAt, the later of two holders counts.
+	// heldNowSQL reads the badges of these people. As in fold.HolderAt, the later of two holders counts.
 	heldNowSQL = `SELECT b.employee_id, b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id > $4::text AND b.employee_id <= $5::text
 		AND b.badge NOT LIKE '@@%' AND b.valid_from <= now() AND (b.valid_to IS NULL OR b.valid_to > now()) AND NOT EXISTS (
 			SELECT 1 FROM badges AS l WHERE HERE(l) AND l.badge = b.badge AND l.valid_from > b.valid_from AND l.valid_from <= now()

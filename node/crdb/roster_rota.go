@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -73,9 +73,9 @@ func (db *DB) rotaOf(ctx context.Context, v *companyView, people []board.Person,
 
 // rotaMembers reads the people's timelines for a span. It flushes the queue.
 func (db *DB) rotaMembers(ctx context.Context, v *companyView, s board.Span, people []board.Person) (members []rota.Member, err error) {
-	spans := make([]timesheet.Span, len(people))
+	spans := make([]fold.Span, len(people))
 	for i, p := range people {
-		spans[i] = timesheet.Span{Employee: p.Employee, From: s.From, To: s.To}
+		spans[i] = fold.Span{Employee: p.Employee, From: s.From, To: s.To}
 	}
 	rows, err := db.timelines(ctx, v, spans)
 	if err != nil {
@@ -89,8 +89,8 @@ func (db *DB) rotaMembers(ctx context.Context, v *companyView, s board.Span, peo
 
 // timelines reads the employees' roster records, without punches, through the sheetLoader that folds use. It flushes the
 // queue. Each row has the records for the dates of all spans, not only its own.
-func (db *DB) timelines(ctx context.Context, v *companyView, spans []timesheet.Span) ([]timesheet.Row, error) {
-	l := &sheetLoader{db: db, home: region.Name(v.home), work: []timesheet.Work{{Company: v.company, Spans: spans}}, load: loadAll(nil)}
+func (db *DB) timelines(ctx context.Context, v *companyView, spans []fold.Span) ([]fold.Row, error) {
+	l := &sheetLoader{db: db, home: region.Name(v.home), work: []fold.Work{{Company: v.company, Spans: spans}}, load: loadAll(nil)}
 	l.prepare()
 	var companies, employees []string
 	for _, k := range l.keys {

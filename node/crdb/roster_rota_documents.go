@@ -9,10 +9,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // isRotaEntry is the condition that the employee document t belongs to the rota. It is also the predicate of the index
@@ -56,7 +56,7 @@ func (db *DB) queueOffers(v *companyView, from, to attendance.Date, take func(*r
 // loadRota queues the reads of the rota documents that a change needs. If the change concerns an offer, that is read
 // first, in an extra round trip, because it names the other person involved. loadRota returns the span of that person's
 // timeline if the caller must load it too.
-func (l *factLoader) loadRota(ctx context.Context, n *change.Needs) (spans []timesheet.Span, err error) {
+func (l *factLoader) loadRota(ctx context.Context, n *change.Needs) (spans []fold.Span, err error) {
 	keep := func(e *rota.OwnedDocument) { l.Rota[e.Key(e.Employee)] = e.Document }
 	drafts := n.Drafts
 	date := n.Offer.Date
@@ -66,10 +66,10 @@ func (l *factLoader) loadRota(ctx context.Context, n *change.Needs) (spans []tim
 			return nil, err
 		}
 		drafts = rota.Extent{Employees: slices.Clone(n.People), From: date, To: date}
-		if offer := l.Offer(n.Offer); offer != nil && offer.Employee != "" && !slices.ContainsFunc(n.Timelines, func(s timesheet.Span) bool { return s.Employee == offer.Employee }) {
+		if offer := l.Offer(n.Offer); offer != nil && offer.Employee != "" && !slices.ContainsFunc(n.Timelines, func(s fold.Span) bool { return s.Employee == offer.Employee }) {
 			l.queuePeople([]string{offer.Employee})
 			drafts.Employees = append(drafts.Employees, offer.Employee)
-			spans = []timesheet.Span{{Employee: offer.Employee, From: date - 1, To: date + 1}}
+			spans = []fold.Span{{Employee: offer.Employee, From: date - 1, To: date + 1}}
 		}
 	}
 	if len(drafts.Employees) > 0 {

@@ -15,7 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
-// staffBadgesSQL reads the badges that an employee holds now. As in timesheet.HolderAt, the later of two holders counts.
+// staffBadgesSQL reads the badges that an employee holds now. As in fold.HolderAt, the later of two holders counts.
 const staffBadgesSQL = `SELECT b.badge FROM badges AS b WHERE HERE(b) AND b.employee_id = $4::text
 	AND b.valid_from <= now() AND (b.valid_to IS NULL OR b.valid_to > now()) AND NOT EXISTS (
 		SELECT 1 FROM badges AS l WHERE HERE(l) AND l.badge = b.badge AND l.valid_from > b.valid_from AND l.valid_from <= now()

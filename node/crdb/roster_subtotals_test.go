@@ -13,10 +13,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 var (
@@ -195,7 +195,7 @@ func (v *veterans) setPeriod(p payperiod.Period, closed bool) {
 
 // sweep folds what is outdated on any date, as a node's queue and sweep eventually do.
 func (v *veterans) sweep() {
-	v.check(timesheet.Settlement{Home: "us-east", Company: v.id, From: v.kept, To: v.today, Only: []string{"anna", "ben"}}.Run(v.ctx, Present{v.DB}))
+	v.check(fold.Settlement{Home: "us-east", Company: v.id, From: v.kept, To: v.today, Only: []string{"anna", "ben"}}.Run(v.ctx, Present{v.DB}))
 	v.exec(`DELETE FROM pending WHERE company_id = $1`, v.id)
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // ZonesOn is like OwnZones for the whole company, and returns each person's zones on the two dates from and to.
@@ -40,9 +40,9 @@ func (db *DB) whereabouts(ctx context.Context, home, company string, look board.
 }
 
 // Holdings returns who has held each of the company's badges.
-func (db *DB) Holdings(ctx context.Context, home, company string) (all map[string][]timesheet.Holding, err error) {
+func (db *DB) Holdings(ctx context.Context, home, company string) (all map[string][]fold.Holding, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		all = make(map[string][]timesheet.Holding)
+		all = make(map[string][]fold.Holding)
 		var s scannedHolding
 		forEach(v.queue(`SELECT `+holdingColumns+` FROM badges AS b WHERE HERE(b) ORDER BY b.badge, b.valid_from`), s.targets(), func() error {
 			all[s.ID] = append(all[s.ID], s.holding())

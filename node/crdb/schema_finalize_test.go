@@ -13,9 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func (s *testStore) must(err error) {
@@ -74,7 +74,7 @@ func (l *leaver) readings() (all []string) {
 	}
 	var worked map[attendance.Date]int64
 	_, err := l.readCompany(l.ctx, home, l.company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		worked = v.queueWorked(timesheet.Span{Employee: l.id, From: l.date, To: l.date})
+		worked = v.queueWorked(fold.Span{Employee: l.id, From: l.date, To: l.date})
 		return nil
 	})
 	if add(worked, err); worked[l.date] != 9*3600 {

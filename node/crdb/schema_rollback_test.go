@@ -10,12 +10,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func errorOf[T any](_ T, err error) error { return err }
@@ -62,7 +62,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 			load         func() error
 		}{
 			{"a fold", rules, func() error {
-				r := timesheet.Rebuild{Home: foldHome, Company: c.Company, From: today, To: today, Chunk: 10, Clock: time.Now}
+				r := fold.Rebuild{Home: foldHome, Company: c.Company, From: today, To: today, Chunk: 10, Clock: time.Now}
 				return errorOf(r.Run(s.ctx, Present{s.DB}))
 			}},
 			{"a visit", rules, func() error { return errorOf(s.DB.Visit(s.ctx, home, visit)) }},

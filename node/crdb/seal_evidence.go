@@ -12,11 +12,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -64,7 +64,7 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 		return nil, err
 	}
 	load := loadAll(nil)
-	work := timesheet.Work{Company: v.company}
+	work := fold.Work{Company: v.company}
 	load.documents = false
 	load.evidence = e
 	// A statement also lists corrections that cannot affect its days, and a check must find every one of them again.
@@ -74,9 +74,9 @@ func (db *DB) readEvidence(ctx context.Context, v *companyView, ids []string, fr
 		load.neighbours = kind == seal.KindStatement
 	}
 	for _, id := range ids {
-		work.Spans = append(work.Spans, timesheet.Span{Employee: id, From: from, To: to})
+		work.Spans = append(work.Spans, fold.Span{Employee: id, From: from, To: to})
 	}
-	sheets, err := db.loadSheets(ctx, v.tx, region.Name(v.home), []timesheet.Work{work}, nil, load)
+	sheets, err := db.loadSheets(ctx, v.tx, region.Name(v.home), []fold.Work{work}, nil, load)
 	if err != nil {
 		return nil, err
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/seal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // EvidenceOfPay implements the store that package sealing checks.
@@ -17,7 +17,7 @@ func (db *DB) EvidenceOfPay(ctx context.Context, home, company string, ids []str
 	return db.evidenceAnd(ctx, home, company, ids, from, to, func(v *companyView, e *seal.Evidence) {
 		e.Paid = make(map[string]seal.Paid, len(ids))
 		for _, id := range ids {
-			e.Paid[id] = seal.Paid{Days: map[attendance.Date]seal.PaidDay{}, Adjustments: map[attendance.Date][]timesheet.Adjustment{}}
+			e.Paid[id] = seal.Paid{Days: map[attendance.Date]seal.PaidDay{}, Adjustments: map[attendance.Date][]fold.Adjustment{}}
 		}
 		db.planForArguments(v)
 		v.queuePeriods(&e.Periods)
@@ -46,7 +46,7 @@ func (v *companyView) queuePaid(e *seal.Evidence, ids []string, from, to attenda
 	q = v.queue(`SELECT a.employee_id, a.work_date, a.document, a.made_at, a.booked_on FROM adjustments AS a
 		WHERE HERE(a) AND a.employee_id = ANY ($4::text[]) AND a.work_date BETWEEN $5 AND $6 ORDER BY a.seq`, ids, from.Time(), to.Time())
 	forEach(q, []any{&employee, &date, &document, &madeAt, &bookedOn}, func() error {
-		a := timesheet.Adjustment{MadeAt: madeAt}
+		a := fold.Adjustment{MadeAt: madeAt}
 		if err := json.Unmarshal([]byte(document), &a); err != nil {
 			return unknownDocument("adjustments", v.company, err)
 		}

@@ -19,11 +19,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -146,7 +146,7 @@ type APIParts struct {
 	Reads  dispatch.Reads
 	Feed   *feed.Feed
 	SignIn *signin.Service
-	Settle func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled
+	Settle func(context.Context, fold.Settlement, time.Duration) fold.Settled
 	Auth   *tripsAPI
 }
 
@@ -180,13 +180,13 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	a.check(err)
 	api, stop, err := NewAPI(APIParts{
 		DB: db, Reads: reads, Feed: changes, SignIn: ways, Auth: a,
-		Settle: func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
+		Settle: func(_ context.Context, days fold.Settlement, _ time.Duration) fold.Settled {
 			err := days.Run(s.ctx, Present{db}) // as in a node, without the request's memo
 			if punch.CodeOf(err) == punch.Unavailable {
-				return timesheet.Settled{} // the company is moving
+				return fold.Settled{} // the company is moving
 			}
 			a.check(err)
-			return timesheet.Settled{Done: true}
+			return fold.Settled{Done: true}
 		},
 	})
 	a.check(err)
@@ -249,7 +249,7 @@ func (a *tripsAPI) serve(r *http.Request) (body string, trips int) {
 
 // settle does the work of a node's queue and sweep, on connections that are not counted.
 func (a *tripsAPI) settle() {
-	days := timesheet.Settlement{Home: "us-east", Company: a.values["company"], From: a.today - 30, To: a.today}
+	days := fold.Settlement{Home: "us-east", Company: a.values["company"], From: a.today - 30, To: a.today}
 	a.check(days.Run(a.ctx, Present{a.DB}))
 	a.exec(`DELETE FROM pending WHERE company_id = $1`, days.Company)
 	a.sealAll("us-east", days.Company)

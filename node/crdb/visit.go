@@ -13,11 +13,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -193,7 +193,7 @@ func (r *ownVisit) latest() (list []attendance.Stamp) {
 		key := employeeKey{r.Company, id}
 		for _, s := range r.rows.punches[key] {
 			holder := id
-			if h, held := timesheet.HolderAt(r.rows.holdings[key], s.At); held {
+			if h, held := fold.HolderAt(r.rows.holdings[key], s.At); held {
 				holder = h.Employee
 			}
 			if holder == r.Employee && !s.At.Before(recent.From) && s.At.Before(recent.To) {

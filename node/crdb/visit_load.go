@@ -9,9 +9,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // visitLoader reads the rows of many visits in two round trips, as sheetLoader does for folds. The first reads the
@@ -47,7 +47,7 @@ func (db *DB) readVisits(ctx context.Context, regions []string, look board.Look,
 func (l *visitLoader) prepare(visits []VisitQuery) {
 	l.visitRows = visitRows{
 		companies: make(map[string]*visitCompany), people: make(map[employeeKey]*visitPerson, len(visits)),
-		punches: make(map[employeeKey][]attendance.Stamp), holdings: make(map[employeeKey][]timesheet.Holding),
+		punches: make(map[employeeKey][]attendance.Stamp), holdings: make(map[employeeKey][]fold.Holding),
 		decisions: make(map[decisionKey]string),
 	}
 	l.earliest = visits[0].Now

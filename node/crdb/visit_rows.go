@@ -6,7 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // visitRows are the rows of one or more visits, all from one snapshot. Lists are in no particular order, and may reach
@@ -16,7 +16,7 @@ type visitRows struct {
 	people    map[employeeKey]*visitPerson
 	// punches and holdings are listed by the id that was punched, which is an employee's own id or a badge.
 	punches  map[employeeKey][]attendance.Stamp
-	holdings map[employeeKey][]timesheet.Holding
+	holdings map[employeeKey][]fold.Holding
 	// decisions are those about the corrections that were requested.
 	decisions map[decisionKey]string
 	// cutOff says that the sources or the corrections have reached mostVisitRows, so that some may be missing.

@@ -14,10 +14,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // shownOnPhone is what /v1/me/visit has in common with /v1/me.
@@ -178,7 +178,7 @@ func TestVisitsShareTheirStatementsAndGetOnlyTheirOwnRows(t *testing.T) {
 		}
 
 		phone.again(a)
-		sheet, err := s.WorkSheet(s.ctx, "us-east", timesheet.Work{Company: a.values["company"], Spans: []timesheet.Span{{Employee: "anna", From: a.today, To: a.today}}})
+		sheet, err := s.WorkSheet(s.ctx, "us-east", fold.Work{Company: a.values["company"], Spans: []fold.Span{{Employee: "anna", From: a.today, To: a.today}}})
 		if got := a.counted.rules.Get(a.values["company"]).Version; err != nil || got != sheet.RulesVersion {
 			t.Errorf("a visit cached the rules as %q, but folds look for %q (%v)", got, sheet.RulesVersion, err)
 		}

@@ -26,7 +26,7 @@ type DayRow struct {
 	Employee string
 	Date     attendance.Date
 	Revision int64
-	Document string // an attendance.Day, or a timesheet.Adjustment
+	Document string // an attendance.Day, or a fold.Adjustment
 	// Adjustment is the number of the adjustment's change, and 0 for a day.
 	Adjustment int64
 	// Cut marks the last row of a page that ended before its limit because its documents were large.

@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -184,8 +184,8 @@ func (a *API) totals(c *call) (reply, error) {
 // behindPage returns the days behind a page of totals. If the page is limited to a team or an employee, those are the days of
 // its people. Otherwise they cover its whole range of ids, because somebody whose punches have never been folded is not on
 // the page yet.
-func behindPage(span *board.Span, people []board.Person, more bool) timesheet.Settlement {
-	s := timesheet.Settlement{From: span.From, To: span.To, After: span.After}
+func behindPage(span *board.Span, people []board.Person, more bool) fold.Settlement {
+	s := fold.Settlement{From: span.From, To: span.To, After: span.After}
 	switch {
 	case !span.Among.Everybody() || span.Employee != "":
 		s.Only = make([]string, len(people))

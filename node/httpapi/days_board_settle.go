@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -40,7 +40,7 @@ func newSettledBoards() *settledBoards {
 // This delays the request by up to boardPatience, so it is done at most once per boardPause for each page, and not from
 // the degradation level CachedBoards on. After any failure the board stays as it was first read.
 func (a *API) settleBoard(c *call, home string, q board.Query, page *board.Page, counts *board.Counts) {
-	s := timesheet.Settlement{Home: region.Name(home), Company: q.Company, From: q.Date, To: q.Date}
+	s := fold.Settlement{Home: region.Name(home), Company: q.Company, From: q.Date, To: q.Date}
 	for i := range page.Rows {
 		if d := page.Rows[i].Day; d == nil || (d.Status == attendance.Expected && len(d.Shifts) > 0 && c.at.Sub(direction.InDue(&d.Shifts[0])) > overdue) {
 			s.Only = append(s.Only, page.Rows[i].Employee)

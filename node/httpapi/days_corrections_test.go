@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // correctionBody makes the body of a correction. fields are JSON members.
@@ -57,7 +57,7 @@ func TestHistoryOfADay(t *testing.T) {
 		Date     string       `json:"date"`
 		Changes  []wireChange `json:"changes"`
 	}](t, got.body)
-	if got.status != 200 || len(answer.Changes) != 1 || answer.Changes[0].Kind != timesheet.ChangeCorrection {
+	if got.status != 200 || len(answer.Changes) != 1 || answer.Changes[0].Kind != fold.ChangeCorrection {
 		t.Errorf("the history is %d %s", got.status, got.body)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func TestManagersCorrectAndEmployeesAsk(t *testing.T) {
@@ -163,8 +163,8 @@ func TestUncheckedDaysAreNeverCalledComplete(t *testing.T) {
 	s := newStaffedShop(t)
 	s.exec(`DELETE FROM sources WHERE company_id = $1`)
 	h := s.serve(t, func(_ *Config, d *Deps) {
-		d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
-			return timesheet.Settled{After: "ben"}
+		d.Settle = func(context.Context, fold.Settlement, time.Duration) fold.Settled {
+			return fold.Settled{After: "ben"}
 		}
 	})
 

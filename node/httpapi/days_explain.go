@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // missingOutDays is how far back missing clock-outs are listed: the longest pay period.
@@ -45,11 +45,11 @@ func (a *API) explainDay(c *call) (reply, error) {
 		if err != nil {
 			return err
 		}
-		body.Explanation, err = a.store.ExplainDay(c.ctx, home, c.caller.Company, timesheet.DayKey{Employee: employee, Date: date}, c.at)
+		body.Explanation, err = a.store.ExplainDay(c.ctx, home, c.caller.Company, fold.DayKey{Employee: employee, Date: date}, c.at)
 		if err != nil {
 			return err
 		}
-		if body.Bank, err = a.explainBank(c, home, &co, timesheet.DayKey{Employee: employee, Date: date}); err != nil {
+		if body.Bank, err = a.explainBank(c, home, &co, fold.DayKey{Employee: employee, Date: date}); err != nil {
 			return err
 		}
 		body.Version = inbox.Version(&body.Explanation.Explanation)

@@ -10,8 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // maxGridPage is the most people on a page of timesheets.
@@ -113,8 +113,8 @@ func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look,
 	return page, err
 }
 
-func daysOfListed(q *days.GridQuery, list []days.GridPosition) timesheet.Settlement {
-	s := timesheet.Settlement{From: q.From, To: q.To, Only: make([]string, len(list))}
+func daysOfListed(q *days.GridQuery, list []days.GridPosition) fold.Settlement {
+	s := fold.Settlement{From: q.From, To: q.To, Only: make([]string, len(list))}
 	for i := range list {
 		s.Only[i] = list[i].Employee
 	}

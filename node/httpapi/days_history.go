@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -25,7 +25,7 @@ func (a *API) dayHistory(c *call) (reply, error) {
 			return reply{}, notCursor()
 		}
 	}
-	var list []timesheet.Change
+	var list []fold.Change
 	var more bool
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		list, more, err = a.store.DayHistory(c.ctx, region.Name(home), c.caller.Company, employee, date, after)

@@ -10,11 +10,11 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -170,7 +170,7 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	// A team comes from the roster. The whole company is settled before it is listed, because somebody whose punches have
 	// never been folded would be missing from the list.
 	if q.Among.Everybody() && q.Employee == "" {
-		r.settle(c, home, timesheet.Settlement{From: q.From, To: q.To})
+		r.settle(c, home, fold.Settlement{From: q.From, To: q.To})
 		return r.list(c, home)
 	}
 	if err := r.list(c, home); err != nil {
@@ -193,7 +193,7 @@ func (r *reportReader) list(c *call, home string) (err error) {
 	return nil
 }
 
-func (r *reportReader) settle(c *call, home string, s timesheet.Settlement) {
+func (r *reportReader) settle(c *call, home string, s fold.Settlement) {
 	sources := days.NewCompleteness(r.company.completenessOfRun(&r.run))
 	r.covered = c.api.settle(c, home, reliance{Settlement: s, sources: sources, patience: pagePatience})
 	if r.covered.Done {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -20,7 +20,7 @@ const (
 
 // reliance names the days that a response is about to rely on. Its Settlement needs neither Home nor Company.
 type reliance struct {
-	timesheet.Settlement
+	fold.Settlement
 	// sources says how far the company's devices have reported. It must have been read already, so that the settlement sees
 	// every punch that it vouches for.
 	sources  wireComplete
@@ -32,7 +32,7 @@ type reliance struct {
 // coverage is how complete a response is (invariant 11).
 type coverage struct {
 	wireComplete
-	timesheet.Settled
+	fold.Settled
 	// err says that the settlement could not begin. A change must return it. A read is only incomplete, because stored days
 	// can be read from a replica while the home is away.
 	err error
@@ -47,32 +47,32 @@ func (a *API) settle(c *call, home string, r reliance) coverage {
 	slices.Sort(r.Only)
 	settled, err := a.settleDays(c, &r)
 	if err != nil || r.othersPending {
-		settled = timesheet.Settled{After: r.After}
+		settled = fold.Settled{After: r.After}
 	}
 	covered := covering(r.sources, settled)
 	covered.err = err
 	return covered
 }
 
-func covering(sources wireComplete, settled timesheet.Settled) coverage {
+func covering(sources wireComplete, settled fold.Settled) coverage {
 	sources.Complete = sources.Complete && settled.Done
 	return coverage{wireComplete: sources, Settled: settled}
 }
 
 // settleDays folds the days whose hours are paid in a range.
-func (a *API) settleDays(c *call, r *reliance) (timesheet.Settled, error) {
+func (a *API) settleDays(c *call, r *reliance) (fold.Settled, error) {
 	if r.Only != nil && len(r.Only) == 0 {
-		return timesheet.Settled{Done: true}, nil
+		return fold.Settled{Done: true}, nil
 	}
 	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, r.patience)
 	defer cancel()
 	began := time.Now()
 	if deleting, err := a.store.IsDeleting(ctx, string(r.Home), r.Company, r.From); err != nil || deleting {
-		return timesheet.Settled{After: r.After}, err
+		return fold.Settled{After: r.After}, err
 	}
 	periods, err := a.store.PeriodsSince(ctx, r.Home, r.Company, r.From)
 	if err != nil {
-		return timesheet.Settled{}, err
+		return fold.Settled{}, err
 	}
 	r.From = days.PaidFrom(r.From, r.To, periods)
 	return a.deps.Settle(c.ctx, r.Settlement, a.cfg.Tempo.Limit(r.patience)-time.Since(began)), nil

@@ -13,8 +13,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -82,7 +82,7 @@ func (a *API) searchWaiting(c *call, p *parameters, unflagged bool, describe fun
 }
 
 // find returns the days that follow a position. If there may be more than the limit, next is the position of the last day read.
-func (s *waitingSearch) find(after timesheet.DayKey, limit int) (found []inbox.Stored, next timesheet.DayKey, err error) {
+func (s *waitingSearch) find(after fold.DayKey, limit int) (found []inbox.Stored, next fold.DayKey, err error) {
 	s.After = after
 	s.Limit = inbox.MaxDays + 1
 	if s.UnflaggedFrom == 0 {
@@ -103,14 +103,14 @@ func (s *waitingSearch) find(after timesheet.DayKey, limit int) (found []inbox.S
 			s.After = day.DayKey
 		}
 		if len(page) < s.Limit {
-			return found, timesheet.DayKey{}, nil
+			return found, fold.DayKey{}, nil
 		}
 	}
 	return found, s.After, nil
 }
 
 func (s *waitingSearch) dates(settled bool) wireWaitingDates {
-	covered := covering(s.company.complete(s.To), timesheet.Settled{Done: settled})
+	covered := covering(s.company.complete(s.To), fold.Settled{Done: settled})
 	return wireWaitingDates{From: s.From, To: s.To, wireComplete: covered.wireComplete, Settled: settled}
 }
 
@@ -150,7 +150,7 @@ func (s *waitingSearch) describe(found []inbox.Stored) (rows []wireWaitingDay, e
 		return nil, err
 	}
 	for part := range slices.Chunk(found, inbox.StepDays) {
-		keys := make([]timesheet.DayKey, len(part))
+		keys := make([]fold.DayKey, len(part))
 		for i := range part {
 			keys[i] = part[i].DayKey
 		}
@@ -170,7 +170,7 @@ func (s *waitingSearch) describe(found []inbox.Stored) (rows []wireWaitingDay, e
 	return rows, nil
 }
 
-func (p *parameters) dayCursor() (key timesheet.DayKey) {
+func (p *parameters) dayCursor() (key fold.DayKey) {
 	cursor := p.values.Get("cursor")
 	if cursor == "" {
 		return key
@@ -181,7 +181,7 @@ func (p *parameters) dayCursor() (key timesheet.DayKey) {
 	if undecodable != nil || err != nil || !punch.ValidEmployee(employee) {
 		p.fail(notCursor())
 	}
-	return timesheet.DayKey{Employee: employee, Date: parsed}
+	return fold.DayKey{Employee: employee, Date: parsed}
 }
 
 // waitingSum answers GET /v1/waiting-time/sum.
@@ -195,9 +195,9 @@ func (a *API) waitingSum(c *call) (reply, error) {
 		// A decision queues its fold, so the sum would otherwise still have the days that a manager has just decided.
 		settled := !a.mayBePending(c, s.home, s.To)
 		if !settled {
-			settled = a.settle(c, s.home, reliance{Settlement: timesheet.Settlement{From: s.From, To: s.To}, patience: pagePatience}).Done
+			settled = a.settle(c, s.home, reliance{Settlement: fold.Settlement{From: s.From, To: s.To}, patience: pagePatience}).Done
 		}
-		found, next, err := s.find(timesheet.DayKey{}, maxWaitingRead)
+		found, next, err := s.find(fold.DayKey{}, maxWaitingRead)
 		if err != nil {
 			return nil, err
 		}

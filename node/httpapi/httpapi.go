@@ -25,11 +25,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -96,7 +96,7 @@ type Deps struct {
 	// Corrected is called for each stored correction and decision, so that the affected days are folded again soon.
 	Corrected func(home region.Name, company string, e *correction.Entry)
 	// Settle brings days up to date before they are totalled, exported or closed.
-	Settle   func(ctx context.Context, s timesheet.Settlement, patience time.Duration) timesheet.Settled
+	Settle   func(ctx context.Context, s fold.Settlement, patience time.Duration) fold.Settled
 	Leavers  Leavers
 	Contacts Contacts
 	Feed     Feed

@@ -3,10 +3,10 @@ package httpapi
 import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 type wireBankAccount struct {
@@ -103,7 +103,7 @@ func (a *API) readBanks(c *call, home string, q bank.Query, body *wireBank) erro
 
 // settleBanks folds what is outdated among the last days of some accounts. An earlier day follows its change within seconds.
 func (a *API) settleBanks(c *call, home string, q bank.Query, sources wireComplete) coverage {
-	days := timesheet.Settlement{From: bank.SubtotalDate(q.To), To: q.To, Only: q.Only}
+	days := fold.Settlement{From: bank.SubtotalDate(q.To), To: q.To, Only: q.Only}
 	return a.settle(c, home, reliance{Settlement: days, sources: sources, patience: pagePatience})
 }
 
@@ -145,7 +145,7 @@ type wireBankDay struct {
 	Taken   int64         `json:"taken_seconds,omitzero"`
 }
 
-func (a *API) explainBank(c *call, home string, co *company, key timesheet.DayKey) (w wireBankDay, err error) {
+func (a *API) explainBank(c *call, home string, co *company, key fold.DayKey) (w wireBankDay, err error) {
 	if !bank.Exists(co.Settings) || key.Date > co.today() {
 		return w, nil
 	}

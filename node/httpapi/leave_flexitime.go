@@ -6,9 +6,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // A balance can span years, so it gets more time than other reads.
@@ -84,7 +84,7 @@ func (a *API) readBalances(c *call, home string, q ledger.FlexitimeQuery, statem
 		q.Only[i] = accounts[i].Employee
 	}
 
-	days := timesheet.Settlement{From: q.Date, To: q.Date, Only: q.Only, Balances: true}
+	days := fold.Settlement{From: q.Date, To: q.Date, Only: q.Only, Balances: true}
 	covered := a.settle(c, home, reliance{Settlement: days, sources: body.wireComplete, patience: flexitimePatience})
 	body.FoldsPending = !covered.Done
 

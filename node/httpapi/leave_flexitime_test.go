@@ -10,8 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestFlexitimeKeepsToTheCallersReachAndAdmitsUnsettledDays(t *testing.T) {
@@ -26,8 +26,8 @@ func TestFlexitimeKeepsToTheCallersReachAndAdmitsUnsettledDays(t *testing.T) {
 	s.fold(attendance.DateOf(now)-28, attendance.DateOf(now)-28)
 	s.hear(board.Contact{Source: "gate", LastContact: now})
 	h := s.serve(t, func(_ *Config, d *Deps) {
-		d.Settle = func(_ context.Context, s timesheet.Settlement, _ time.Duration) timesheet.Settled {
-			return timesheet.Settled{Done: done && s.Balances}
+		d.Settle = func(_ context.Context, s fold.Settlement, _ time.Duration) fold.Settled {
+			return fold.Settled{Done: done && s.Balances}
 		}
 	})
 	ben, payroll := h.as(t, auth.Employee, "ben"), h.as(t, auth.Payroll, "pay")

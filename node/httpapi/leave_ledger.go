@@ -9,10 +9,10 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func (a *API) addBalanceEntry(c *call) (reply, error) {
@@ -47,7 +47,7 @@ func (a *API) addBalanceEntry(c *call) (reply, error) {
 func (a *API) settleFlexitime(c *call, home, employee string) error {
 	const patience = 2 * time.Second
 	today := attendance.DateOf(c.at)
-	days := timesheet.Settlement{From: today, To: today, Only: []string{employee}, Balances: true}
+	days := fold.Settlement{From: today, To: today, Only: []string{employee}, Balances: true}
 	return a.settle(c, home, reliance{Settlement: days, patience: patience}).err
 }
 

@@ -10,22 +10,22 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // wireChange is a change of a day.
 type wireChange struct {
-	Seq    int64                `json:"seq"`
-	Kind   timesheet.ChangeKind `json:"kind"`
-	MadeAt string               `json:"made_at"`
-	Change jsontext.Value       `json:"change"`
+	Seq    int64           `json:"seq"`
+	Kind   fold.ChangeKind `json:"kind"`
+	MadeAt string          `json:"made_at"`
+	Change jsontext.Value  `json:"change"`
 }
 
-func newWireChange(c *timesheet.Change) wireChange {
+func newWireChange(c *fold.Change) wireChange {
 	return wireChange{c.Seq, c.Kind, c.MadeAt.UTC().Format(time.RFC3339Nano), jsontext.Value(c.Document)}
 }
 
@@ -128,12 +128,12 @@ func (a *API) setPeriod(c *call) (reply, error) {
 // until the next sweep, so foldReopened removes it once the days are folded. It leaves the entry alone if the dates of
 // another change may have been merged into it.
 func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err error) {
-	var queued []timesheet.Pending
+	var queued []fold.Pending
 	if p.QueueWasEmpty {
 		if queued, err = a.store.Pending(c.ctx, region.Name(home), []string{c.caller.Company}, 1); err != nil {
 			return err
 		}
-		queued = slices.DeleteFunc(queued, func(row timesheet.Pending) bool { return row.Employee != "" || row.From != p.From || row.To != p.To })
+		queued = slices.DeleteFunc(queued, func(row fold.Pending) bool { return row.Employee != "" || row.From != p.From || row.To != p.To })
 	}
 	// A settlement of exactly these dates could resume an unfinished one that an earlier closing has left behind, and would
 	// then skip the people whom that one has already folded. With one more date it starts from the beginning.
@@ -147,8 +147,8 @@ func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err er
 }
 
 // refold folds every day of a period from its punches.
-func (a *API) refold(c *call, home string, p *payperiod.Period) (timesheet.Settled, error) {
-	days := timesheet.Settlement{From: p.From, To: p.To, Refold: true}
+func (a *API) refold(c *call, home string, p *payperiod.Period) (fold.Settled, error) {
+	days := fold.Settlement{From: p.From, To: p.To, Refold: true}
 	covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience})
 	return covered.Settled, covered.err
 }

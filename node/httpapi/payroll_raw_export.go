@@ -13,9 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -111,7 +111,7 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 		if q.What == "punches" {
 			return nil
 		}
-		days := timesheet.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
+		days := fold.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
 		complete.Unchecked = payroll.Unchecked(a.settle(c, home, reliance{Settlement: days, patience: settlePatience}).Settled)
 		return nil
 	})

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // localPunches is an ExportStore that selects punches by their date in the time zone of the person for whom they count.
@@ -18,7 +18,7 @@ type localPunches struct {
 	// zones has each employee's time zone at the start and at the end of the export. They can differ, because a person
 	// can change sites in between.
 	zones  map[string][2]string
-	badges map[string][]timesheet.Holding
+	badges map[string][]fold.Holding
 	spans  map[string]struct{ Start, End time.Time } // by spanKey
 }
 
@@ -78,7 +78,7 @@ func (l *localPunches) ExportPunches(ctx context.Context, home string, q feed.Ex
 
 func (l *localPunches) includes(p *feed.PunchRow) bool {
 	id := p.Employee
-	if h, held := timesheet.HolderAt(l.badges[id], p.PunchedAt); held {
+	if h, held := fold.HolderAt(l.badges[id], p.PunchedAt); held {
 		id = h.Employee
 	}
 	s := l.spans[spanKey(l.zones[id])]

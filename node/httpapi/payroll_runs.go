@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -131,9 +131,9 @@ type wireChecklist struct {
 func (a *API) payRunChecklist(c *call) (reply, error) {
 	return a.answerPayRun(c, c.parameters("date"), func(r *chosenRun) (any, error) {
 		// A run that is still under way cannot be complete, and the days of a closed one no longer change.
-		settled := timesheet.Settled{Done: true}
+		settled := fold.Settled{Done: true}
 		if r.State != payroll.Closed && r.To < r.calendar.Today {
-			settled = a.settle(c, r.home, reliance{Settlement: timesheet.Settlement{From: r.From, To: r.To}, patience: pagePatience}).Settled
+			settled = a.settle(c, r.home, reliance{Settlement: fold.Settlement{From: r.From, To: r.To}, patience: pagePatience}).Settled
 		}
 		open, err := a.openPoints(c, r)
 		if err != nil {
@@ -178,9 +178,9 @@ func (a *API) ownPay(c *call, r *chosenRun, end time.Time) payroll.OwnPayItems {
 
 type wireRunAdjustment struct {
 	payroll.Item
-	MadeAt     string               `json:"made_at"`
-	Causes     []payroll.Cause      `json:"causes"`
-	Difference timesheet.Adjustment `json:"difference"`
+	MadeAt     string          `json:"made_at"`
+	Causes     []payroll.Cause `json:"causes"`
+	Difference fold.Adjustment `json:"difference"`
 }
 
 type wireRunAdjustments struct {

@@ -7,11 +7,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -103,9 +103,9 @@ func (a *API) signOffs(c *call) (reply, error) {
 // runSheets brings people's days up to date and reads their sheets. Without the first step, a sign-off would seem to hold
 // until the background work had folded a change.
 func (a *API) runSheets(c *call, home string, of change.RunPeople) (sheets []payroll.RunSheet, settled bool, err error) {
-	result := timesheet.Settled{Done: true}
+	result := fold.Settled{Done: true}
 	if of.Run.State != payroll.Closed {
-		days := timesheet.Settlement{From: of.Run.From, To: of.Run.To, Only: of.Employees}
+		days := fold.Settlement{From: of.Run.From, To: of.Run.To, Only: of.Employees}
 		result = a.settle(c, home, reliance{Settlement: days, patience: signOffPatience}).Settled
 	}
 	for ids := range slices.Chunk(of.Employees, signOffReadDays/int(of.Run.To-of.Run.From+1)) {

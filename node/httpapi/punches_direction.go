@@ -5,8 +5,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -26,8 +26,8 @@ func (a *API) punchDirection(c *call) (reply, error) {
 	}
 	// The zone moves the work date by up to a day either way, and a night shift by one more.
 	date := attendance.DateOf(id.Time().UTC())
-	span := timesheet.Span{Employee: employee, From: date - 2, To: date + 1}
-	var sheet timesheet.Sheet
+	span := fold.Span{Employee: employee, From: date - 2, To: date + 1}
+	var sheet fold.Sheet
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		sheet, err = a.store.Sheet(c.ctx, region.Name(home), c.caller.Company, span)
 		return err

@@ -12,14 +12,14 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // Clients generate their types from openapi.yaml, so it must have every member of the Go types, and no other.
 func TestSchemasMatchTheGoTypes(t *testing.T) {
 	for name, value := range map[string]any{
 		"Settings": attendance.Settings{}, "Schedule": attendance.Schedule{}, "Day": wireDay{}, "Totals": wireTotals{},
-		"Adjustment": timesheet.Adjustment{}, "RosterResult": wireRosterResult{}, "FileProblem": wireProblem{}, "Flexitime": wireFlexitime{},
+		"Adjustment": fold.Adjustment{}, "RosterResult": wireRosterResult{}, "FileProblem": wireProblem{}, "Flexitime": wireFlexitime{},
 	} {
 		wantSchema(t, name, mustDocument(t).Components.Schemas[name].Value, reflect.TypeOf(value))
 	}

@@ -24,12 +24,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -178,8 +178,8 @@ func (s *shop) plugIn(_ *Config, d *Deps) {
 	d.SignIn, err = signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
 		signin.Deps{Database: s.store, Log: d.Log})
 	s.must(err)
-	d.Settle = func(context.Context, timesheet.Settlement, time.Duration) timesheet.Settled {
-		return timesheet.Settled{Done: true}
+	d.Settle = func(context.Context, fold.Settlement, time.Duration) fold.Settled {
+		return fold.Settled{Done: true}
 	}
 	d.Corrected = func(_ region.Name, _ string, e *correction.Entry) {
 		s.mu.Lock()
@@ -250,7 +250,7 @@ func (s *shop) hear(contact board.Contact) {
 // fold folds everyone's days at the test's clock.
 func (s *shop) fold(from, to attendance.Date) {
 	s.tb.Helper()
-	rebuild := timesheet.Rebuild{Home: testHome, Company: s.id, From: from, To: to, Chunk: 10, Clock: func() time.Time { return now }}
+	rebuild := fold.Rebuild{Home: testHome, Company: s.id, From: from, To: to, Chunk: 10, Clock: func() time.Time { return now }}
 	_, err := rebuild.Run(s.tb.Context(), crdb.Present{DB: s.store})
 	s.must(err)
 }

@@ -192,9 +192,9 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	for pkg, mistakes := range map[string][]string{
 		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
 		"node/punch":                {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
-		"node/internal/access/auth": {"node/attendance", "node/timesheet"},
+		"node/internal/access/auth": {"node/attendance", "node/internal/fold"},
 		"region":                    {"node/punch"},
-		"node/attendance":           {"node/timesheet", "node/internal/people/roster", "node/crdb"},
+		"node/attendance":           {"node/internal/fold", "node/internal/people/roster", "node/crdb"},
 		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
 		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
 		"node/httpapi":              {"node/dispatch", "node/web"},

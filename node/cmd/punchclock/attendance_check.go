@@ -14,9 +14,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // checkCommand is `punchclock attendance check`.
@@ -85,7 +85,7 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 	c.progressAt = time.Now()
 	var unchecked []error
 	for _, company := range companies {
-		rebuild := timesheet.Rebuild{Company: company, From: from, To: to, After: after, Chunk: checkChunk, Clock: time.Now}
+		rebuild := fold.Rebuild{Company: company, From: from, To: to, After: after, Chunk: checkChunk, Clock: time.Now}
 		after = ""
 		switch err := c.checkCompany(ctx, db, rebuild); {
 		case err == nil:
@@ -123,7 +123,7 @@ func (c *checkCommand) companies(ctx context.Context, db *crdb.DB) (companies []
 }
 
 // checkCompany compares one company's days, figures and seals, and prints what it finds after each chunk of employees.
-func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild timesheet.Rebuild) error {
+func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild fold.Rebuild) error {
 	company := rebuild.Company
 	c.reach(company, rebuild.After)
 	report, err := db.States(ctx, company)
@@ -150,8 +150,8 @@ func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild ti
 		}
 	}
 
-	compared := timesheet.Comparison{Store: crdb.Present{DB: db}}
-	rebuild.Progress = func(p timesheet.Progress) {
+	compared := fold.Comparison{Store: crdb.Present{DB: db}}
+	rebuild.Progress = func(p fold.Progress) {
 		c.report.addDays(compared.Days, compared.Differences)
 		compared.Days = 0
 		compared.Differences = nil

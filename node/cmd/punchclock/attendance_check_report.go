@@ -8,9 +8,9 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // checkReport is the output of `punchclock attendance check`. Text is printed as it is found. JSON is one document, so it is
@@ -24,11 +24,11 @@ type checkReport struct {
 	others int // the differences without a change of hours
 
 	// These are kept for JSON only.
-	changed, figures, unchanged []timesheet.Difference
+	changed, figures, unchanged []fold.Difference
 }
 
 // addDays takes the result of comparing some days. A description lists each change of hours after a semicolon.
-func (r *checkReport) addDays(days int, differences []timesheet.Difference) {
+func (r *checkReport) addDays(days int, differences []fold.Difference) {
 	r.days += days
 	for _, d := range differences {
 		if strings.Contains(d.What, "; ") {
@@ -42,16 +42,16 @@ func (r *checkReport) addDays(days int, differences []timesheet.Difference) {
 	}
 }
 
-func (r *checkReport) addWrongFigures(company string, days []timesheet.DayKey) {
+func (r *checkReport) addWrongFigures(company string, days []fold.DayKey) {
 	for _, day := range days {
-		r.list(&r.figures, timesheet.Difference{
+		r.list(&r.figures, fold.Difference{
 			Company: company, Employee: day.Employee, Date: day.Date,
 			What: "the figures for the attendance report differ from the day; set the row's figures_revision to NULL",
 		})
 	}
 }
 
-func (r *checkReport) list(kept *[]timesheet.Difference, d timesheet.Difference) {
+func (r *checkReport) list(kept *[]fold.Difference, d fold.Difference) {
 	r.listed++
 	if r.asJSON {
 		*kept = append(*kept, d)
@@ -74,9 +74,9 @@ func (r *checkReport) addFindings(findings []seal.Finding) {
 func (r *checkReport) end(from string, seals *sealChecks) error {
 	if r.asJSON {
 		return json.MarshalWrite(r.out, struct {
-			Days        int                    `json:"days"`
-			Differences []timesheet.Difference `json:"differences"`
-			Seals       sealFindings           `json:"seals,omitzero"`
+			Days        int               `json:"days"`
+			Differences []fold.Difference `json:"differences"`
+			Seals       sealFindings      `json:"seals,omitzero"`
 		}{r.days, slices.Concat(r.changed, r.figures, r.unchanged), seals.found})
 	}
 	if r.others > 0 {

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func TestTheCheckListsChangedHoursAtOnceAndCountsTheRest(t *testing.T) {
-	differences := []timesheet.Difference{
+	differences := []fold.Difference{
 		{Company: "acme", Employee: "anna", What: "stored with another inputs, marks"},
 		{Company: "acme", Employee: "ben", What: "stored with another totals; worked +1.00 h"},
 		{Company: "acme", Employee: "cleo", What: "the day is missing"},

@@ -11,8 +11,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -40,11 +40,11 @@ func (c *explainCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	sheet, err := db.Sheet(ctx, home.Region, c.Company, timesheet.Span{Employee: c.Employee, From: date, To: date})
+	sheet, err := db.Sheet(ctx, home.Region, c.Company, fold.Span{Employee: c.Employee, From: date, To: date})
 	if err != nil {
 		return err
 	}
-	explanation, err := timesheet.Explain(&sheet, date, time.Now())
+	explanation, err := fold.Explain(&sheet, date, time.Now())
 	if err != nil {
 		return err
 	}
@@ -95,10 +95,10 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 
 	next := time.Now()
-	done, err := timesheet.Rebuild{
+	done, err := fold.Rebuild{
 		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Clock: time.Now,
 		Pause: func(ctx context.Context, took time.Duration) error { return giveWay(ctx, db, home.Region, took) },
-		Progress: func(p timesheet.Progress) {
+		Progress: func(p fold.Progress) {
 			if time.Now().After(next) {
 				next = time.Now().Add(progressEvery)
 				fmt.Fprintf(os.Stderr, "%d employees, %d days changed, %d adjustments\n", p.Employees, p.Days, p.Adjustments)

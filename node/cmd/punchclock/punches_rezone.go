@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/files/rezone"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -58,7 +58,7 @@ func (c *rezoneCommand) Run(ctx context.Context, out io.Writer) error {
 			break
 		}
 		for _, employee := range employees {
-			n, err := c.rezone(ctx, out, db, home.Region, timesheet.Span{Employee: employee, From: from, To: to})
+			n, err := c.rezone(ctx, out, db, home.Region, fold.Span{Employee: employee, From: from, To: to})
 			if err != nil {
 				return fmt.Errorf("employee %s: %w", employee, err)
 			}
@@ -78,7 +78,7 @@ func (c *rezoneCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 // rezone lists one employee's misplaced punches, moves them if that is asked for, and returns their number.
-func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *crdb.DB, home region.Name, span timesheet.Span) (int, error) {
+func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *crdb.DB, home region.Name, span fold.Span) (int, error) {
 	sheet, err := db.Sheet(ctx, home, c.Company, span)
 	if err != nil || len(sheet.Rows) == 0 {
 		return 0, err

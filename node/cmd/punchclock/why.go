@@ -16,9 +16,9 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // whyCommand is `punchclock why`.
@@ -106,14 +106,14 @@ func after(from, to time.Time) string {
 }
 
 // printUse prints what has become of the punch: which day counts it, and who changed it.
-func printUse(out io.Writer, r *crdb.Row, changes []timesheet.Change) {
-	counted := slices.ContainsFunc(changes, func(c timesheet.Change) bool { return c.Kind == timesheet.ChangeDay })
+func printUse(out io.Writer, r *crdb.Row, changes []fold.Change) {
+	counted := slices.ContainsFunc(changes, func(c fold.Change) bool { return c.Kind == fold.ChangeDay })
 	for i := range changes {
 		ch := &changes[i]
 		fmt.Fprintf(out, "%-9s number %d at %s: %s\n", "feed", ch.Seq, stamp(ch.MadeAt), names.Printable(about(ch)))
 	}
 	if counted {
-		last := changes[slices.IndexFunc(changes, func(c timesheet.Change) bool { return c.Kind == timesheet.ChangeDay })]
+		last := changes[slices.IndexFunc(changes, func(c fold.Change) bool { return c.Kind == fold.ChangeDay })]
 		fmt.Fprintf(out, "%-9s punchclock attendance explain %s %s %s\n", "more", r.Company, last.Employee, last.WorkDate)
 		return
 	}
@@ -123,11 +123,11 @@ func printUse(out io.Writer, r *crdb.Row, changes []timesheet.Change) {
 }
 
 // about says in words what a change did.
-func about(c *timesheet.Change) string {
+func about(c *fold.Change) string {
 	switch c.Kind {
-	case timesheet.ChangeDay:
+	case fold.ChangeDay:
 		return fmt.Sprintf("%s of %s counts it", c.WorkDate, c.Employee)
-	case timesheet.ChangeCorrection, timesheet.ChangeDecision:
+	case fold.ChangeCorrection, fold.ChangeDecision:
 		var e correction.Entry
 		if json.Unmarshal([]byte(c.Document), &e) == nil && e.Op != "" {
 			return fmt.Sprintf("%s %q by %s (%s): %s", c.Kind, e.Op, e.Author, e.Correction.Decision, e.Reason)

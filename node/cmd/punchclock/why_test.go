@@ -5,14 +5,14 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func TestWhyNamesTheSenderAndEscapesUsersText(t *testing.T) {
 	row := &crdb.Row{Source: "gate-1", SenderRole: "employee", SenderSubject: "anna\u202e"}
 	var out strings.Builder
 	printRow(&out, row)
-	printUse(&out, row, []timesheet.Change{{Kind: timesheet.ChangeCorrection, Document: `{"op":"void","reason":"oops\u001b[2K\r\naccepted"}`}})
+	printUse(&out, row, []fold.Change{{Kind: fold.ChangeCorrection, Document: `{"op":"void","reason":"oops\u001b[2K\r\naccepted"}`}})
 	printRow(&out, &crdb.Row{})
 	for _, want := range []string{`sender    employee anna\u202e`, `oops\x1b[2K\r\naccepted`, "sender    unknown"} {
 		if !strings.Contains(out.String(), want) {

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // SlotIDs are the ids under which absences without an id of their own are stored. An employee needs up to four on one
@@ -29,7 +29,7 @@ type Absences []roster.Absence
 
 func (list Absences) needs() (n Needs, _ error) {
 	for i := range list {
-		n.Absences = append(n.Absences, timesheet.Span{Employee: list[i].Employee, From: list[i].Date, To: list[i].Date})
+		n.Absences = append(n.Absences, fold.Span{Employee: list[i].Employee, From: list[i].Date, To: list[i].Date})
 		n.Entries = append(n.Entries, list[i].Employee)
 	}
 	return n, nil

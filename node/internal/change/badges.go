@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Badges imports holdings, which say who has a badge from when until when.
@@ -38,7 +38,7 @@ func (list Badges) decide(d *decision) error {
 	// Overlaps are looked for only after the whole batch, because a later entry may end the former holder's time.
 	held := d.next.holdings()
 	for i, b := range list {
-		other := slices.IndexFunc(held[b.Badge], func(h timesheet.Holding) bool {
+		other := slices.IndexFunc(held[b.Badge], func(h fold.Holding) bool {
 			return h.Employee != b.Employee && employment.Overlap(attendance.Employment{From: b.From, To: b.To}, attendance.Employment{From: h.From, To: h.To})
 		})
 		if o := &d.plan.Outcomes[i]; other >= 0 && !b.Remove && o.Warning == "" {
@@ -96,10 +96,10 @@ func (d *decision) putBadge(b roster.Badge) roster.Outcome {
 }
 
 // holdings returns the holdings of each badge.
-func (r *Records) holdings() map[string][]timesheet.Holding {
-	all := make(map[string][]timesheet.Holding)
+func (r *Records) holdings() map[string][]fold.Holding {
+	all := make(map[string][]fold.Holding)
 	for key, h := range r.Badges {
-		all[key.Badge] = append(all[key.Badge], timesheet.Holding{Employee: h.Employee, From: key.From, To: h.To})
+		all[key.Badge] = append(all[key.Badge], fold.Holding{Employee: h.Employee, From: key.From, To: h.To})
 	}
 	return all
 }

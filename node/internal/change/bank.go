@@ -7,10 +7,10 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // checkKeepsBank refuses a version of the settings that would remove the company's last bank, because that would hide what people
@@ -112,7 +112,7 @@ func (d *decision) checkBankEntry(employee string, e *ledger.Entry) error {
 		return nil
 	}
 	if d.stored.Balance == nil {
-		return &NeedsBalance{Span: timesheet.Span{Employee: employee, From: e.Date}, Today: d.today, Bank: true}
+		return &NeedsBalance{Span: fold.Span{Employee: employee, From: e.Date}, Today: d.today, Bank: true}
 	}
 	// Hours beyond the balance would have no rate, so this payout cannot overdraw.
 	balance := d.stored.Balance

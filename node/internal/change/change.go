@@ -23,11 +23,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -80,7 +80,7 @@ func (r *Request) Needs(c Change) (Needs, error) {
 		if r.By.Reach(rights.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
 		} else if r.Seen != "" {
-			n.Days = []timesheet.DayKey{c.day()}
+			n.Days = []fold.DayKey{c.day()}
 		}
 	case ImportParts:
 		n.OpenRequestsOf = new(r.By.Person()) // Only the corrections of her own days become requests.
@@ -183,7 +183,7 @@ func Decide(r *Request, f *Facts, c Change) (*Plan, error) {
 // run applies the change's rule, derives the plan from the edited records, and checks If-Match and the limits on size.
 func (d *decision) run(c Change) (err error) {
 	now := d.stored.Now
-	d.plan.Refold = make(map[string]timesheet.Span)
+	d.plan.Refold = make(map[string]fold.Span)
 	d.workplaces = make(map[attendance.Date]*attendance.Workplace)
 	if d.zone, err = zone.Load(d.stored.settingsOn(attendance.DateOf(now.UTC())).Zone); err != nil {
 		return err

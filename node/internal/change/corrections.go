@@ -6,8 +6,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Correction adds a correction to an employee's day or, if Employee is empty, shifts the times of a source's punches. Its
@@ -27,8 +27,8 @@ func (c Correction) needs() (Needs, error) {
 	return n, correction.Validate(c.Employee, &c.Correction)
 }
 
-func (c Correction) day() timesheet.DayKey {
-	return timesheet.DayKey{Employee: c.Employee, Date: c.WorkDate}
+func (c Correction) day() fold.DayKey {
+	return fold.DayKey{Employee: c.Employee, Date: c.WorkDate}
 }
 
 func (c Correction) decide(d *decision) error {
@@ -120,9 +120,9 @@ func (c CorrectionDecision) decide(d *decision) error {
 // correctionChanged puts a new correction, or the decision about one, into the feed and the audit log. Only an accepted
 // correction changes a day, or a request for overtime.
 func (d *decision) correctionChanged(id attendance.ID, old, next *correction.Entry) {
-	kind := timesheet.ChangeCorrection
+	kind := fold.ChangeCorrection
 	if old != nil {
-		kind = timesheet.ChangeDecision
+		kind = fold.ChangeDecision
 	}
 	d.plan.Feed = append(d.plan.Feed, FeedChange{Kind: kind, Employee: next.Employee, WorkDate: next.WorkDate, Document: next})
 	d.audit(string(kind), next.Employee+" "+next.WorkDate.String()+" "+id.String(), next)

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -23,7 +24,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Needs tells the store which Facts to load for a change. The company's settings are loaded unless WithoutSettings is set.
@@ -58,7 +58,7 @@ type Needs struct {
 	// Work patterns and the rota.
 
 	Assignments []string // asks for the assignments of these employees
-	Timelines   []timesheet.Span
+	Timelines   []fold.Span
 	Drafts      rota.Extent // asks for the drafts in this extent, and for the work limits of its people
 	// Offer asks for all offers and claims on the date of this offer, and for the record, timeline and draft of the person
 	// who made it.
@@ -68,7 +68,7 @@ type Needs struct {
 
 	// Absences also loads the leave requests that these absences belong to. Each request comes with its own absences and
 	// its employee's timeline.
-	Absences []timesheet.Span
+	Absences []fold.Span
 	// Leave asks for the request with this id, even if another employee made it, and for this employee's pending requests.
 	Leave    LeaveKey
 	Entries  []string // asks for these employees' ledger entries, and for Facts.KeptFrom
@@ -81,12 +81,12 @@ type Needs struct {
 
 	// Corrections.
 
-	Correction     attendance.ID      // asks for this correction
-	Corrected      bool               // asks for the record of the employee whom Correction concerns
-	Targets        *attendance.ID     // asks for this correction, and for all corrections that it cancels or revives
-	OpenRequestsOf *string            // asks how many of this employee's corrections are undecided
-	Voids          []timesheet.Span   // asks for the voids among these people's corrections of these dates
-	Days           []timesheet.DayKey // asks for all that a fold of these days reads
+	Correction     attendance.ID  // asks for this correction
+	Corrected      bool           // asks for the record of the employee whom Correction concerns
+	Targets        *attendance.ID // asks for this correction, and for all corrections that it cancels or revives
+	OpenRequestsOf *string        // asks how many of this employee's corrections are undecided
+	Voids          []fold.Span    // asks for the voids among these people's corrections of these dates
+	Days           []fold.DayKey  // asks for all that a fold of these days reads
 
 	// Pay periods.
 

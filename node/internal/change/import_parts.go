@@ -8,9 +8,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // ImportParts stores the corrections with which an import is undone, or replaces another. Each part is stored whole or not at all.
@@ -32,7 +32,7 @@ func (c ImportParts) needs() (n Needs, err error) {
 		}
 		if len(part.Corrections) > 0 {
 			n.People = append(n.People, part.Employee)
-			n.Voids = append(n.Voids, timesheet.Span{Employee: part.Employee, From: part.From, To: part.To})
+			n.Voids = append(n.Voids, fold.Span{Employee: part.Employee, From: part.From, To: part.To})
 		}
 	}
 	return n, nil

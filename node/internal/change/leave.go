@@ -8,11 +8,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // AllowancesDocument names a leave.Policy among both the company's and a person's documents.
@@ -117,7 +117,7 @@ type LeaveRequest struct {
 
 func (in LeaveRequest) needs() (Needs, error) {
 	n := leaveNeeds(LeaveKey{in.Employee, in.ID})
-	n.Absences = []timesheet.Span{{Employee: in.Employee, From: in.From, To: in.To}}
+	n.Absences = []fold.Span{{Employee: in.Employee, From: in.From, To: in.To}}
 	n.Timelines = n.Absences
 	return n, nil
 }

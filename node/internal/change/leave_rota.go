@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // NeedsLeave is the error with which Decide asks for what Needs.Absences would load for the spans, because shifts change
 // near approved leave. Most changes of the rota touch no leave, and are spared these reads.
-type NeedsLeave struct{ Spans []timesheet.Span }
+type NeedsLeave struct{ Spans []fold.Span }
 
 func (n *NeedsLeave) Error() string { return "the leave near the changed shifts is not loaded" }
 
@@ -19,12 +19,12 @@ func (n *NeedsLeave) Error() string { return "the leave near the changed shifts 
 // next date, so the eve of the leave matters too.
 func (d *decision) followRota() error {
 	changed := make(map[string][]Delta[DayKey, *attendance.Shift])
-	var spans []timesheet.Span
+	var spans []fold.Span
 	for _, c := range diff(d.stored.Shifts, d.next.Shifts, func(DayKey, **attendance.Shift, **attendance.Shift) {}) {
 		id := c.Key.Employee
 		changed[id] = append(changed[id], c)
 		// The shift's own date is not enough, because sickness may have replaced the leave on it.
-		near := timesheet.Span{Employee: id, From: c.Key.Date - ShiftReach, To: c.Key.Date + ShiftReach}
+		near := fold.Span{Employee: id, From: c.Key.Date - ShiftReach, To: c.Key.Date + ShiftReach}
 		absences := d.stored.Timelines[id].Absences
 		away := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Date == c.Key.Date || a.Date == c.Key.Date+1 })
 		requested := slices.ContainsFunc(absences, func(a attendance.Absence) bool { return a.Standard != 0 && near.From <= a.Date && a.Date <= near.To })

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // OpeningBalance sets a person's balance of one kind of leave on a date, whatever was recorded before that date.
@@ -42,7 +42,7 @@ func (list OpeningBalances) needs() (Needs, error) {
 		n.People = append(n.People, o.Employee)
 		n.Entries = append(n.Entries, o.Employee)
 		n.Documents = append(n.Documents, DocumentKey{o.Employee, AllowancesDocument})
-		n.Timelines = append(n.Timelines, timesheet.Span{Employee: o.Employee, From: o.Date, To: min(o.Date+daysInYear, attendance.MaxDate)})
+		n.Timelines = append(n.Timelines, fold.Span{Employee: o.Employee, From: o.Date, To: min(o.Date+daysInYear, attendance.MaxDate)})
 	}
 	n.Timelines = slices.Compact(n.Timelines)
 	return n, nil

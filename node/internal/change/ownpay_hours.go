@@ -8,15 +8,15 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // NeedsHours is the error with which Decide asks for the Facts.Hours of an employee, because the change touches the
 // actor's own days or the company's rules. The hours are not part of Needs, because they are rarely required and loading
 // them reads punches.
 type NeedsHours struct {
-	timesheet.Span
+	fold.Span
 	Badges []string
 }
 
@@ -51,14 +51,14 @@ func (d *decision) touches(id string) *NeedsHours {
 		if touched {
 			from = min(from, need.From)
 		}
-		need.Span = timesheet.Span{Employee: id, From: from, To: attendance.MaxDate}
+		need.Span = fold.Span{Employee: id, From: from, To: attendance.MaxDate}
 		touched = true
 	}
 	before := d.stored.holdings()
 	after := d.next.holdings()
 	for _, c := range d.plan.Badges {
 		badge := c.Key.Badge
-		if slices.ContainsFunc(slices.Concat(before[badge], after[badge]), func(h timesheet.Holding) bool { return h.Employee == id }) || badge == id {
+		if slices.ContainsFunc(slices.Concat(before[badge], after[badge]), func(h fold.Holding) bool { return h.Employee == id }) || badge == id {
 			need.Badges = append(need.Badges, badge)
 			reach(d.plan.Refold[badge].From)
 		}
@@ -101,12 +101,12 @@ func (d *decision) movedBadges(id string, badges []string, hours *Hours) []strin
 	after := d.next.holdings()
 	return slices.DeleteFunc(badges, func(badge string) bool {
 		moves := func(at time.Time) bool {
-			was, _ := timesheet.HolderAt(before[badge], at)
-			is, _ := timesheet.HolderAt(after[badge], at)
+			was, _ := fold.HolderAt(before[badge], at)
+			is, _ := fold.HolderAt(after[badge], at)
 			return (cmp.Or(was.Employee, badge) == id) != (cmp.Or(is.Employee, badge) == id)
 		}
-		taken := slices.ContainsFunc(after[badge], func(h timesheet.Holding) bool {
-			_, held := timesheet.HolderAt(before[badge], h.From)
+		taken := slices.ContainsFunc(after[badge], func(h fold.Holding) bool {
+			_, held := fold.HolderAt(before[badge], h.From)
 			return held && h.Employee == id && moves(h.From)
 		})
 		return !taken && !hours.wouldInherit(badge) && !slices.ContainsFunc(hours.Punched[badge], moves)

@@ -9,9 +9,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // listOwnPay adds an event to the history for each part of an allowed plan that raises the actor's own pay, or can do so.
@@ -72,7 +72,7 @@ func (d *decision) listOwnRecords(id string) {
 		d.list(id, history.OwnPay{What: string(roster.Badges)}, touched.From, touched.To)
 	}
 	for _, c := range d.plan.Corrections {
-		what := history.OwnPay{What: string(timesheet.ChangeCorrection), Shared: c.New.Employee == ""}
+		what := history.OwnPay{What: string(fold.ChangeCorrection), Shared: c.New.Employee == ""}
 		counts := c.New.Decision == attendance.Accepted && (c.New.Op != attendance.OpNote || c.New.DecidesTime())
 		if counts && (what.Shared || c.New.Employee == id) {
 			span := d.plan.Refold[c.New.Employee]

@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // BalanceEntry adds a payout, a manual entry or an opening balance to the ledger of an employee's balances. If Remove is
@@ -30,7 +30,7 @@ type BalanceEntry struct {
 // NeedsBalance is the error with which Decide asks for Facts.Balance, to check a payout. The balance is not part of Needs,
 // because the stored rules determine how many years must be read.
 type NeedsBalance struct {
-	timesheet.Span
+	fold.Span
 	Today     attendance.Date
 	Worked    bool // asks for leave.Account.Worked
 	Flexitime bool // asks for Balance.Flexitime instead of Balance.Leave, and then the span has no dates
@@ -110,7 +110,7 @@ func (c BalanceEntry) checkFlexitimePayout(d *decision) error {
 		return nil
 	}
 	if d.stored.Balance == nil {
-		return &NeedsBalance{Span: timesheet.Span{Employee: c.Employee}, Today: d.today, Flexitime: true}
+		return &NeedsBalance{Span: fold.Span{Employee: c.Employee}, Today: d.today, Flexitime: true}
 	}
 	available := d.stored.Balance.Flexitime.Available
 	if available == nil {
@@ -129,7 +129,7 @@ func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (ye
 		policies.Today = d.today
 		policies.KeptFrom = d.stored.KeptFrom
 		from, to, worked := policies.PayoutReach(payout.Date)
-		return 0, &NeedsBalance{Span: timesheet.Span{Employee: c.Employee, From: from, To: to}, Today: d.today, Worked: worked}
+		return 0, &NeedsBalance{Span: fold.Span{Employee: c.Employee, From: from, To: to}, Today: d.today, Worked: worked}
 	}
 	account := d.stored.Balance.Leave
 	if payout.Year == 0 {

@@ -11,10 +11,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Period declares a pay period, closes it or opens it again. Its dates never change, and no two periods share a date.
@@ -24,7 +24,7 @@ type Period struct {
 	// Before a closing, its caller folds all days of the period again, and Settled is the result. Sources are the company's
 	// devices as they were at the time At, before that fold began. A device that reports later may have delivered punches
 	// that the fold has missed, so later reports must not make the period complete.
-	Settled timesheet.Settled
+	Settled fold.Settled
 	Sources []board.Source
 	At      time.Time
 	// AcceptIncomplete closes the period even if punches may still be outstanding.
@@ -129,8 +129,8 @@ func (d *decision) periodChanged(name string, old, next *payperiod.Period) {
 	if next.Closed {
 		state = "closed"
 	}
-	d.plan.Feed = append(d.plan.Feed, FeedChange{Kind: timesheet.ChangePeriod, Document: next})
-	d.audit(string(timesheet.ChangePeriod), name+" "+state, Encoded(d.plan.Period.Document))
+	d.plan.Feed = append(d.plan.Feed, FeedChange{Kind: fold.ChangePeriod, Document: next})
+	d.audit(string(fold.ChangePeriod), name+" "+state, Encoded(d.plan.Period.Document))
 	if old != nil && !next.Closed {
 		d.plan.Period.Reopened = true
 		d.refold("", next.From, next.To)

@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TestAPeriodWaitsForItsLastNightAndItsFolds closes February at 09:00 on 1 March, in Berlin.
@@ -50,7 +50,7 @@ func TestAPeriodWaitsForItsLastNightAndItsFolds(t *testing.T) {
 			f.Unsettled = c.unsettled
 			february := Period{
 				Period: payperiod.Period{Name: "2026-02", From: last - 27, To: last, Closed: true}, At: f.Now,
-				Settled: timesheet.Settled{Done: true}, Sources: []board.Source{{Name: "gate", LastContact: c.heard}},
+				Settled: fold.Settled{Done: true}, Sources: []board.Source{{Name: "gate", LastContact: c.heard}},
 			}
 			plan, err := Decide(&Request{By: asPayroll}, f, february)
 			if c.refusal == "" {

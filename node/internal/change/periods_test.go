@@ -7,12 +7,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func lastWeek(closed bool) Period {
-	return Period{Period: payperiod.Period{Name: "week", From: today - 14, To: today - 8, Closed: closed}, Settled: timesheet.Settled{Done: true}, At: now}
+	return Period{Period: payperiod.Period{Name: "week", From: today - 14, To: today - 8, Closed: closed}, Settled: fold.Settled{Done: true}, At: now}
 }
 
 func TestWhatAClosingWaitsFor(t *testing.T) {
@@ -84,7 +84,7 @@ func TestOnlyAReopeningQueuesThePeriodsDates(t *testing.T) {
 	for i, step := range []struct{ closed, queues bool }{{false, false}, {true, false}, {false, true}, {false, false}} {
 		p := lastWeek(step.closed)
 		plan, code := try(asMia, f, p)
-		if code != "" || (plan.Refold[""] == timesheet.Span{From: p.From, To: p.To}) != step.queues {
+		if code != "" || (plan.Refold[""] == fold.Span{From: p.From, To: p.To}) != step.queues {
 			t.Fatalf("step %d: got %+v, %q; want everyone's dates queued: %t", i, plan, code, step.queues)
 		}
 		store(f.Periods, plan.Periods)

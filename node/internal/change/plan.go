@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
@@ -17,7 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Plan is everything that the store must write for a change, in one transaction, and the results for the caller.
@@ -61,8 +61,8 @@ type Plan struct {
 
 	// What follows from the changed records.
 
-	Refold  map[string]timesheet.Span // the dates to fold again, by employee; the empty id means everyone
-	Demoted []string                  // rehired people, who lose every role but employee
+	Refold  map[string]fold.Span // the dates to fold again, by employee; the empty id means everyone
+	Demoted []string             // rehired people, who lose every role but employee
 	Notices []rota.Notice
 	Edited  []string // people whose coming shifts were changed without a draft
 	Feed    []FeedChange
@@ -86,7 +86,7 @@ type Plan struct {
 
 // FeedChange is a change for the feed that integrators follow. The store gives it its number.
 type FeedChange struct {
-	Kind     timesheet.ChangeKind
+	Kind     fold.ChangeKind
 	Employee string
 	WorkDate attendance.Date
 	Document any
@@ -194,5 +194,5 @@ func (d *decision) refold(employee string, from, to attendance.Date) {
 		from = min(from, have.From)
 		to = max(to, have.To)
 	}
-	d.plan.Refold[employee] = timesheet.Span{Employee: employee, From: from, To: to}
+	d.plan.Refold[employee] = fold.Span{Employee: employee, From: from, To: to}
 }

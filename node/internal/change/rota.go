@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Assignments imports assignments of work patterns.
@@ -94,7 +94,7 @@ func (e Shifts) needs() (Needs, error) {
 func needsOf(x rota.Extent) Needs {
 	n := Needs{People: x.Employees}
 	for _, id := range x.Employees {
-		n.Timelines = append(n.Timelines, timesheet.Span{Employee: id, From: x.From, To: x.To})
+		n.Timelines = append(n.Timelines, fold.Span{Employee: id, From: x.From, To: x.To})
 	}
 	return n
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // A manager can pair a shift on a rest day with a day off (attendance.Shift.InsteadOf). The fold sees only a few weeks, and so
@@ -19,7 +19,7 @@ const pairReach = 62
 
 // NeedsRota is the error with which Decide asks for the timelines of further spans, because a change may concern a pair of
 // dates. Most changes of the rota do not, and are spared these reads.
-type NeedsRota struct{ Spans []timesheet.Span }
+type NeedsRota struct{ Spans []fold.Span }
 
 func (n *NeedsRota) Error() string { return "the shifts around the changed ones are not loaded" }
 
@@ -49,10 +49,10 @@ func (d *decision) findPairEdits() (e pairEdits) {
 
 func (d *decision) followPairs() error {
 	edits := d.findPairEdits()
-	var spans []timesheet.Span
+	var spans []fold.Span
 	for _, key := range slices.Concat(edits.paired, edits.refilled, edits.released) {
 		// Another shift may already be paired with the same day off, from its far side.
-		spans = append(spans, timesheet.Span{Employee: key.Employee, From: key.Date - 2*pairReach, To: key.Date + 2*pairReach})
+		spans = append(spans, fold.Span{Employee: key.Employee, From: key.Date - 2*pairReach, To: key.Date + 2*pairReach})
 	}
 	if len(spans) > 0 && !d.stored.RotaLoaded {
 		return &NeedsRota{spans}

@@ -4,9 +4,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // TimeDecision approves or declines the time outside the shifts on some days. Like the entries of a batch, each day succeeds or
@@ -61,7 +61,7 @@ func (d *decision) decideTime(decided *inbox.Decision, seen inbox.Seen) roster.O
 
 // checkSeen refuses a correction if its request names a version of the day, and the day has changed since. An
 // employee's request decides nothing, so its day is not loaded.
-func (d *decision) checkSeen(key timesheet.DayKey) error {
+func (d *decision) checkSeen(key fold.DayKey) error {
 	if d.stored.Days == nil || d.stored.Days.Day(key, d.stored.Now).Version == d.Seen {
 		return nil
 	}

@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Explanation explains one day of one employee.
@@ -40,7 +40,7 @@ type Explanation struct {
 }
 
 // Explain folds the day from a sheet of one employee. The caller adds Decisions, People, Devices and PINNotChecked.
-func Explain(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Explanation, err error) {
+func Explain(sheet *fold.Sheet, key fold.DayKey, now time.Time) (r Explanation, err error) {
 	var stored attendance.Day
 	row, found := sheet.Days[key]
 	if found {
@@ -50,7 +50,7 @@ func Explain(sheet *timesheet.Sheet, key timesheet.DayKey, now time.Time) (r Exp
 	}
 	switch {
 	case len(sheet.Rows) > 0:
-		if r.Explanation, err = timesheet.Explain(sheet, key.Date, now); err != nil {
+		if r.Explanation, err = fold.Explain(sheet, key.Date, now); err != nil {
 			return r, err
 		}
 	case found:

@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 func TestErasedDayKeepsItsStoredTotals(t *testing.T) {
-	key := timesheet.DayKey{Employee: "anna", Date: 20000}
-	sheet := timesheet.Sheet{Days: map[timesheet.DayKey]timesheet.Stored{
+	key := fold.DayKey{Employee: "anna", Date: 20000}
+	sheet := fold.Sheet{Days: map[fold.DayKey]fold.Stored{
 		key: {Document: `{"totals":{"worked_seconds":3700},"rounding":{"minutes":15,"mode":"down"}}`},
 	}}
 	if r, err := days.Explain(&sheet, key, time.Time{}); err != nil || !r.Erased || r.WorkedRounded != 3600 {

@@ -3,7 +3,7 @@ package days
 import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // FirstOpen returns the date that follows every closed period, or the beginning of an earlier period that is still open.
@@ -28,7 +28,7 @@ func PaidFrom(from, to attendance.Date, periods []payperiod.Period) attendance.D
 	earliest := from
 	for _, p := range periods {
 		if p.Closed && from <= p.To+1 && p.To+1 <= to {
-			earliest = min(earliest, timesheet.PaidFrom(p.To+1, periods))
+			earliest = min(earliest, fold.PaidFrom(p.To+1, periods))
 		}
 	}
 	return earliest

@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // Sum adds up what some dates pay one person. Add the stored days first, and then the adjustments in the order in which they were
@@ -41,7 +41,7 @@ func (s *Sum) noteWaiting(date attendance.Date, seconds int64) {
 }
 
 // AddAdjustment adds an adjustment that changes one of the dates or is paid on one, and reports whether it is paid on one.
-func (s *Sum) AddAdjustment(row board.Adjustment) (a timesheet.Adjustment, paid bool, err error) {
+func (s *Sum) AddAdjustment(row board.Adjustment) (a fold.Adjustment, paid bool, err error) {
 	if err := json.Unmarshal(row.Document, &a); err != nil {
 		return a, false, fmt.Errorf("the adjustment of %s cannot be read: %w", row.WorkDate, err)
 	}
@@ -78,7 +78,7 @@ func (s *Sum) Paid() summary.Summary {
 }
 
 // OfAdjustment returns what an adjustment adds to the pay.
-func OfAdjustment(a *timesheet.Adjustment) summary.Summary {
+func OfAdjustment(a *fold.Adjustment) summary.Summary {
 	return summary.OfPay(attendance.Period{
 		Totals: a.Totals.Upgraded(a.Day.Inputs.FoldVersion), WorkedRounded: a.WorkedRounded,
 		Premiums: a.Premiums, AbsenceTotals: a.AbsenceTotals, OvertimeRates: a.OvertimeRates, Shares: a.Shares, Banking: a.Banked,

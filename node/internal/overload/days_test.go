@@ -9,14 +9,14 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/region"
 )
 
 // days is the folder's store. It derives nothing: a fold only takes its time, and notes how long its punches have waited.
 // The embedded Store is nil, so a method that the folder is not expected to call panics.
 type days struct {
-	timesheet.Store
+	fold.Store
 	node *node
 
 	mu       sync.Mutex           // guards the fields below
@@ -61,7 +61,7 @@ func (d *days) lag() time.Duration {
 }
 
 func (d *days) Fold(
-	_ context.Context, home region.Name, work []timesheet.Work, _ timesheet.RulesVersions, _ func([]timesheet.Sheet) []timesheet.Outcome,
+	_ context.Context, home region.Name, work []fold.Work, _ fold.RulesVersions, _ func([]fold.Sheet) []fold.Outcome,
 ) ([]string, error) {
 	employees := 0
 	for _, w := range work {
@@ -89,13 +89,13 @@ func (d *days) Fold(
 }
 
 func (d *days) DueAtHome(
-	_ context.Context, _ region.Name, _ time.Time, _ timesheet.Due, now time.Time, limit int,
-) (list []timesheet.Due, last time.Time, _ error) {
+	_ context.Context, _ region.Name, _ time.Time, _ fold.Due, now time.Time, limit int,
+) (list []fold.Due, last time.Time, _ error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for ; d.due > 0 && len(list) < limit; d.due-- {
-		day := timesheet.DayKey{Employee: "due" + strconv.Itoa(d.due), Date: attendance.DateOf(now)}
-		list = append(list, timesheet.Due{Company: sweptCompany, DayKey: day})
+		day := fold.DayKey{Employee: "due" + strconv.Itoa(d.due), Date: attendance.DateOf(now)}
+		list = append(list, fold.Due{Company: sweptCompany, DayKey: day})
 	}
 	return list, last, nil
 }
@@ -108,21 +108,21 @@ func (*days) RuleCache() *storedrules.Cache { return storedrules.NewCache() }
 
 func (*days) WithPending(context.Context, region.Name, time.Time) ([]string, error) { return nil, nil }
 
-func (*days) SmallCompanies(context.Context, region.Name, []timesheet.Work, bool) (map[string][]string, error) {
+func (*days) SmallCompanies(context.Context, region.Name, []fold.Work, bool) (map[string][]string, error) {
 	return nil, nil
 }
 
-func (*days) LookAtAll(context.Context, region.Name, []timesheet.Work, timesheet.RulesVersions) ([]timesheet.Sheet, error) {
+func (*days) LookAtAll(context.Context, region.Name, []fold.Work, fold.RulesVersions) ([]fold.Sheet, error) {
 	return nil, nil
 }
 
-func (*days) SaveSweeps(context.Context, region.Name, map[string]timesheet.Sweep) error { return nil }
+func (*days) SaveSweeps(context.Context, region.Name, map[string]fold.Sweep) error { return nil }
 
-func (*days) Sweeps(context.Context, region.Name, []string) (map[string]timesheet.Sweep, error) {
+func (*days) Sweeps(context.Context, region.Name, []string) (map[string]fold.Sweep, error) {
 	return nil, nil
 }
 
-func (*days) Holders(context.Context, region.Name, []timesheet.Badge) ([]timesheet.Holding, error) {
+func (*days) Holders(context.Context, region.Name, []fold.Badge) ([]fold.Holding, error) {
 	return nil, nil
 }
 
@@ -134,10 +134,10 @@ func (*days) OnDate(context.Context, region.Name, string, attendance.Date, strin
 	return nil, nil
 }
 
-func (*days) Missed(context.Context, region.Name, []string, timesheet.Recorded, int) ([]timesheet.Due, error) {
+func (*days) Missed(context.Context, region.Name, []string, fold.Recorded, int) ([]fold.Due, error) {
 	return nil, nil
 }
 
-func (*days) Pending(context.Context, region.Name, []string, int) ([]timesheet.Pending, error) {
+func (*days) Pending(context.Context, region.Name, []string, int) ([]fold.Pending, error) {
 	return nil, nil
 }

@@ -12,10 +12,10 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/punchclock/punchclock/node/batcher"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/overload"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -43,7 +43,7 @@ type node struct {
 	gate     *admission.Gate
 	levels   *admission.Levels
 	batchers map[region.Name]*batcher.Batcher
-	folder   *timesheet.Folder
+	folder   *fold.Folder
 	days     days
 
 	callers sync.WaitGroup
@@ -96,7 +96,7 @@ func (n *node) start() {
 	var cluster region.Cluster
 	cluster.Set(region.NewView("a", []region.Member{{Node: "a", Region: here, State: region.Ready}}))
 	n.days = days{node: n, received: make(map[string]time.Time)}
-	n.folder, err = timesheet.New(timesheet.DefaultConfig("a", here), timesheet.Deps{
+	n.folder, err = fold.New(fold.DefaultConfig("a", here), fold.Deps{
 		Store: &n.days, View: cluster.Snapshot, Homes: func() []region.Name { return []region.Name{here} },
 		Level: n.levels.Manual, Busy: n.busy, Yield: n.gate.Yield, Log: log, Meter: meter, Tracer: tracer, Clock: time.Now,
 	})

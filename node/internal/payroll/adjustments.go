@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // Correction is an accepted correction near an adjusted day.
@@ -22,7 +22,7 @@ type Correction struct {
 // not stored. That way adjustments made by earlier releases have causes too, and an erasure does not have to remove another
 // copy of a correction's reason.
 type ExplainedAdjustment struct {
-	timesheet.Adjustment
+	fold.Adjustment
 	Name string
 	// Before is the day as it was at Since, which is the time of the closing or of the day's previous adjustment. Before is
 	// zero if the day did not exist then.

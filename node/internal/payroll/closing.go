@@ -6,8 +6,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Closing has the facts that say whether a period is ready to be closed. What is paid for a closed period no longer
@@ -46,7 +46,7 @@ func (c Closing) Reports() days.Completeness {
 }
 
 // Computing reports whether a closing would have to wait for folds.
-func (c Closing) Computing(settled timesheet.Settled) bool {
+func (c Closing) Computing(settled fold.Settled) bool {
 	return c.Unsettled.FoldsPending || !settled.Done
 }
 
@@ -65,7 +65,7 @@ const computingRetry = 10 * time.Second
 
 // Check returns how complete the period is, and an error that says what it waits for if it is not complete. settled is the
 // result of folding all its days again just before.
-func (c Closing) Check(settled timesheet.Settled) (days.Completeness, error) {
+func (c Closing) Check(settled fold.Settled) (days.Completeness, error) {
 	state := c.Reports()
 	if !state.Complete || c.Unsettled.Open || c.Unsettled.FoldsPending {
 		state.Complete = false
@@ -94,7 +94,7 @@ func (c Closing) incomplete(state *days.Completeness) error {
 }
 
 // Unchecked names the employees whose days may be missing or out of date. It is empty if there are none.
-func Unchecked(s timesheet.Settled) string {
+func Unchecked(s fold.Settled) string {
 	switch {
 	case s.Done:
 		return ""

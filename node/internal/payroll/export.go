@@ -9,9 +9,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // An export reads each day only once, so the sheets of a workbook agree even if a correction arrives during the download.
@@ -115,7 +115,7 @@ func (f finding) sameImport(other finding) bool {
 
 // read adds up the hours of every person of the group into a spool. It also calls visit for each person, with the adjustments that this
 // run pays.
-func (r *Export) read(visit func(*board.Person, []timesheet.Adjustment) error) (*spool, error) {
+func (r *Export) read(visit func(*board.Person, []fold.Adjustment) error) (*spool, error) {
 	s := newSpool()
 	for page, err := range r.payees {
 		if err != nil {
@@ -160,7 +160,7 @@ func (r *Export) pages(yield func([]board.Person, error) bool) {
 	yield(page, err)
 }
 
-func (r *Export) addUp(stored *board.Person) (p person, paid []timesheet.Adjustment, err error) {
+func (r *Export) addUp(stored *board.Person) (p person, paid []fold.Adjustment, err error) {
 	p = person{Employee: stored.Employee, Name: stored.Name, Team: stored.Team, OpenDays: r.OpenDays(stored)}
 	sum := days.Sum{From: r.From, To: r.To}
 	for i := range stored.Days {

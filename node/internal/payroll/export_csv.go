@@ -11,8 +11,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // maxListed bounds the outstanding sources that every row repeats.
@@ -36,7 +36,7 @@ func (r *Export) CSV(l *Layout) (_ *CSV, err error) {
 			return nil, err
 		}
 	}
-	s, err := r.read(func(*board.Person, []timesheet.Adjustment) error { return nil })
+	s, err := r.read(func(*board.Person, []fold.Adjustment) error { return nil })
 	if err != nil {
 		return nil, err
 	}

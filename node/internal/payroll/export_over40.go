@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // Form W-2 reports only the overtime that federal law requires, which is the work beyond 40 hours in a workweek, whatever the
@@ -61,7 +61,7 @@ func (r *Export) newOverForty() (*overForty, error) {
 }
 
 // of returns a person's amount. paid are the adjustments that the run pays.
-func (o *overForty) of(p *board.Person, paid []timesheet.Adjustment) (int64, error) {
+func (o *overForty) of(p *board.Person, paid []fold.Adjustment) (int64, error) {
 	r := o.run
 	credits, err := creditsOf(p, r.From, r.To)
 	if err != nil {
@@ -106,7 +106,7 @@ func creditsOf(p *board.Person, from, to attendance.Date) (credits []credit, err
 		if row.WorkDate < from || row.WorkDate > to {
 			continue
 		}
-		var a timesheet.Adjustment
+		var a fold.Adjustment
 		if err := json.Unmarshal(row.Document, &a); err != nil {
 			return nil, fmt.Errorf("the adjustment of %s cannot be read: %w", row.WorkDate, err)
 		}

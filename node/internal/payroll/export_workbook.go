@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // sheetOrder gains new sheets at its end, because programs may find a sheet by its position.
@@ -91,7 +91,7 @@ func amountOrBlank(n int64) xlsx.Cell {
 }
 
 // days writes a person's adjustments, days and payouts of banked overtime, which add up to their row in the summary. Days off are left out.
-func (w *workbook) days(p *board.Person, paid []timesheet.Adjustment) error {
+func (w *workbook) days(p *board.Person, paid []fold.Adjustment) error {
 	for i := range paid {
 		w.day(p, &paid[i].Day, days.OfAdjustment(&paid[i]), w.label("adjustment"))
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // MaxOwnPayItems is how many items about people's own pay a checklist names.
@@ -52,7 +52,7 @@ type Review struct {
 	Zone    *time.Location
 	Periods []payperiod.Period
 	// Adjusted has, by employee, the first and the last closed date that the run adjusts. The store fills it in.
-	Adjusted map[string]timesheet.Span
+	Adjusted map[string]fold.Span
 }
 
 // Start returns the beginning of the run's first date in the company's zone.

@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 )
 
-// A run is stored, as a timesheet.Period, only once it is declared or closed. All other runs are computed from the
+// A run is stored, as a fold.Period, only once it is declared or closed. All other runs are computed from the
 // company's current rhythm and cut short where they meet a stored period. Every date therefore belongs to exactly one
 // run, however often the rhythm has changed.
 

@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func in2024(month time.Month, day int) attendance.Date {
@@ -97,7 +97,7 @@ func TestCauses(t *testing.T) {
 		{"closed_early", func(c *ExplainedAdjustment) { c.Since = date.Time() }},
 		{"recalculated", func(c *ExplainedAdjustment) { c.Day.Inputs = attendance.Inputs{FoldVersion: 2, Rules: "new"} }},
 	} {
-		c := ExplainedAdjustment{Adjustment: timesheet.Adjustment{WorkDate: date, MadeAt: closed.Add(time.Hour)}, Since: closed}
+		c := ExplainedAdjustment{Adjustment: fold.Adjustment{WorkDate: date, MadeAt: closed.Add(time.Hour)}, Since: closed}
 		test.edit(&c)
 		if got := c.Causes(); !slices.Equal(got, []Cause{{Kind: test.want}}) {
 			t.Errorf("case %d: got %v, want %s", i, got, test.want)

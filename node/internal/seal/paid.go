@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 // An export adds up stored days and adjustments, which are not sealed themselves. This file checks that they follow from the
@@ -31,7 +31,7 @@ const foldedWithin = time.Hour
 type Paid struct {
 	Days map[attendance.Date]PaidDay
 	// Adjustments has those of each date in the order in which they were made.
-	Adjustments map[attendance.Date][]timesheet.Adjustment
+	Adjustments map[attendance.Date][]fold.Adjustment
 	// Misbooked lists the dates with an adjustment whose row is booked on another date than its document.
 	Misbooked []attendance.Date
 	Pending   bool // a refold of the person is queued
@@ -187,7 +187,7 @@ func (c *payComparison) adjustments(now *attendance.Day) {
 
 // misbooked looks for a period that shows an adjustment to have been moved to another run. A fold books an adjustment on the
 // first date that is open, so it neither passes over a period that has never been closed, nor books into a closed one.
-func (c *payComparison) misbooked(a *timesheet.Adjustment) (period string, found bool) {
+func (c *payComparison) misbooked(a *fold.Adjustment) (period string, found bool) {
 	for _, p := range c.live.Periods {
 		// The tree may lack the closings from before this period's seal, because the company may not have had seals then.
 		wasOpen := a.MadeAt.After(c.SealedAt) && c.live.FirstClosed[p.Name].After(a.MadeAt.Add(inFlight))
@@ -201,7 +201,7 @@ func (c *payComparison) misbooked(a *timesheet.Adjustment) (period string, found
 }
 
 // adjusted returns what an export pays for a day and one adjustment.
-func adjusted(day *attendance.Day, a *timesheet.Adjustment) Hours {
+func adjusted(day *attendance.Day, a *fold.Adjustment) Hours {
 	sum := summary.Of(*day)
 	sum.Add(days.OfAdjustment(a))
 	return hoursOfSummary(&sum)

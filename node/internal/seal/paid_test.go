@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func TestAFindingAboutPayNamesNoKindOfAbsence(t *testing.T) {
@@ -50,10 +50,10 @@ func TestAnAdjustmentIsPaidInTheFirstRunThatWasOpen(t *testing.T) {
 		{9, 7, false}, {9, 14, true}, {9, 21, true}, {9, 8, true},
 		{16, 14, false}, {16, 21, true}, {23, 21, false}, {23, 14, true},
 	} {
-		a := timesheet.Adjustment{WorkDate: first, MadeAt: (first + c.made).Time(), BookedOn: first + c.booked}
+		a := fold.Adjustment{WorkDate: first, MadeAt: (first + c.made).Time(), BookedOn: first + c.booked}
 		compared := payComparison{
 			comparison: comparison{LogEntry: &LogEntry{From: first, To: first + 6, SealedAt: (first + 8).Time(), Statement: &Statement{}}, live: live},
-			Paid:       Paid{Adjustments: map[attendance.Date][]timesheet.Adjustment{first: {a}}},
+			Paid:       Paid{Adjustments: map[attendance.Date][]fold.Adjustment{first: {a}}},
 		}
 		compared.adjustments(&attendance.Day{Date: first})
 		if (len(compared.findings) > 0) != c.fault {

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 // claim is an ordinary row, so an administrator could otherwise pass off the deletion of recent records as retention.
 func CredibleKeptFrom(claimed attendance.Date, now time.Time) attendance.Date {
 	// The margin covers a retention that ran at the end of a long month, from where counting back can overflow February.
-	return min(claimed, timesheet.KeptFrom(attendance.DateOf(now), MinRetention, nil)+3)
+	return min(claimed, fold.KeptFrom(attendance.DateOf(now), MinRetention, nil)+3)
 }
 
 // Removals say how far retention and one person's erasures reach.

@@ -14,12 +14,12 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/days/refold"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
 )
@@ -34,7 +34,7 @@ type Deps struct {
 	Dispatch    *dispatch.Dispatch
 	Gossip      *gossip.Gossip
 	DB          *crdb.DB
-	Folder      *timesheet.Folder
+	Folder      *fold.Folder
 	Replication *ReplicationWatch
 	// RollbackWindow is the setting of that name, and Mixed reports whether a node of another release runs.
 	RollbackWindow time.Duration

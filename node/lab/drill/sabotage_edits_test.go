@@ -108,7 +108,7 @@ var threeFaults = sabotage(
 	// A change that finds its company locked is acknowledged instead of repeated.
 	edit{"node/crdb/retry.go", `		db.metrics.retried(ctx, dbconn.CauseConflict)`, `		return nil`},
 	// A fold overwrites the days of a closed period.
-	edit{"node/timesheet/derive.go", `closed := s.closed(day.Date)`, `closed := false`},
+	edit{"node/internal/fold/derive.go", `closed := s.closed(day.Date)`, `closed := false`},
 )
 
 // forgetful gives a node that neither speaks of a restore nor reports a locked company.
@@ -118,5 +118,5 @@ var forgetful = sabotage(
 	edit{"node/crdb/company_restored_review.go", `RestoredAt: reviews.DueFor(employee)`, ``},
 	edit{"node/crdb/feed_poll.go", `news.Hold = state.Set{state.Recovering}.Check(state.OperatorsWebhooks)`, ``},
 	edit{"node/crdb/feed_poll.go", `!statesOfWait(wait).May(state.OwnWebhooks)`, `!statesOfWait("").May(state.OwnWebhooks)`},
-	edit{"node/timesheet/failing.go", `range blamed(touches, err) {`, `range blamed(nil, nil) {`},
+	edit{"node/internal/fold/failing.go", `range blamed(touches, err) {`, `range blamed(nil, nil) {`},
 )

@@ -10,9 +10,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/wages"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // Cost is by how much a draft would raise the figures of the report of costs, on the dates that were compared.
@@ -44,7 +44,7 @@ func (d *Draft) addWages(p *change.Plan) {
 	}
 }
 
-func (c *comparison) ratesOf(ctx context.Context, spans []timesheet.Span) (rates map[string]wages.Rates, _ error) {
+func (c *comparison) ratesOf(ctx context.Context, spans []fold.Span) (rates map[string]wages.Rates, _ error) {
 	if c.Cost == nil {
 		return rates, nil
 	}

@@ -11,9 +11,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -31,7 +31,7 @@ type workers struct {
 	pattern attendance.Schedule
 }
 
-func (w workers) WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error) {
+func (w workers) WorkSheet(ctx context.Context, home region.Name, work fold.Work) (fold.Sheet, error) {
 	sheet, err := w.absentees.WorkSheet(ctx, home, work)
 	sheet.RuleSet.Schedules = []attendance.Schedule{w.pattern}
 	for i := range sheet.Rows {
@@ -66,7 +66,7 @@ func TestAPreviewOfRulesShowsRatesRoundingAndTheWeeksAhead(t *testing.T) {
 		var draft Draft
 		draft.AddPlan(&change.Plan{
 			Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &next}},
-			Refold:    map[string]timesheet.Span{"": {From: next.EffectiveFrom, To: attendance.MaxDate}},
+			Refold:    map[string]fold.Span{"": {From: next.EffectiveFrom, To: attendance.MaxDate}},
 		})
 		store := workers{absentees{people: 2, dates: 1}, pattern(func(*attendance.Schedule) {})}
 		impact, err := draft.Preview(t.Context(), store, Scope{Today: today, Now: today.Time().Add(8 * time.Hour), Patience: time.Minute})
@@ -109,7 +109,7 @@ func TestScatteredShiftsCompareOnlyTheDatesAroundThem(t *testing.T) {
 		key := change.DayKey{Employee: "0", Date: today - ago}
 		plan.Shifts = append(plan.Shifts, change.Delta[change.DayKey, *attendance.Shift]{Key: key, New: new((*attendance.Shift)(nil))})
 	}
-	plan.Refold = map[string]timesheet.Span{"0": {From: today - 307, To: today - 113}}
+	plan.Refold = map[string]fold.Span{"0": {From: today - 307, To: today - 113}}
 	var draft Draft
 	draft.AddPlan(&plan)
 	if got := (absentees{dates: 500}).preview(t, &draft); got.Days != 2 || got.Checked > 40 || got.CheckedFrom != today-307 {
@@ -129,7 +129,7 @@ func TestAPreviewFindsAnEmploymentThatChangesFarAhead(t *testing.T) {
 		var draft Draft
 		draft.AddPlan(&change.Plan{
 			People: []change.Delta[string, change.StoredPerson]{delta},
-			Refold: map[string]timesheet.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
+			Refold: map[string]fold.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
 		})
 		got := (absentees{dates: 900}).preview(t, &draft)
 		if got.TotalAhead == nil || got.CheckedTo < today+200 {
@@ -150,7 +150,7 @@ func TestAPreviewThatStopsEarlyCallsNobodyUnusual(t *testing.T) {
 			var draft Draft
 			draft.AddPlan(&change.Plan{
 				Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &daily(960)[0]}},
-				Refold:    map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+				Refold:    map[string]fold.Span{"": {From: today - 1000, To: attendance.MaxDate}},
 			})
 			got := store.preview(t, &draft)
 			if got.Exact || len(got.ClosedTotal.Unusual) > 0 {
@@ -184,7 +184,7 @@ func TestAPreviewSaysWhichExceptionsGoAway(t *testing.T) {
 	var draft Draft
 	draft.AddPlan(&change.Plan{
 		Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &next}},
-		Refold:    map[string]timesheet.Span{"": {From: next.EffectiveFrom, To: attendance.MaxDate}},
+		Refold:    map[string]fold.Span{"": {From: next.EffectiveFrom, To: attendance.MaxDate}},
 	})
 	store := workers{absentees{people: 1, dates: 1}, daily(1020)[0]}
 	impact, err := draft.Preview(t.Context(), store, Scope{Today: today, Now: today.Time().Add(8 * time.Hour), Patience: time.Minute})
@@ -200,14 +200,14 @@ func TestWorkIsRemovedOnlyWithItsPunches(t *testing.T) {
 	var shorter Draft
 	shorter.AddPlan(&change.Plan{
 		Settings: []change.Delta[attendance.Date, attendance.Settings]{{New: &settings}},
-		Refold:   map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+		Refold:   map[string]fold.Span{"": {From: today - 1000, To: attendance.MaxDate}},
 	})
 	var left Draft
 	left.AddPlan(&change.Plan{
 		People: []change.Delta[string, change.StoredPerson]{{
 			Key: "0", New: &change.StoredPerson{Person: people.Person{Periods: []attendance.Employment{{To: (today - 5).Time()}}}},
 		}},
-		Refold: map[string]timesheet.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
+		Refold: map[string]fold.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
 	})
 	for name, draft := range map[string]*Draft{"shorter sessions": &shorter, "an earlier last day": &left} {
 		impact, err := draft.Preview(t.Context(), store, Scope{Today: today, Now: today.Time().Add(8 * time.Hour), Patience: time.Minute})

@@ -13,11 +13,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -26,10 +26,10 @@ type Store interface {
 	FirstDay(ctx context.Context, home region.Name, company string) (attendance.Date, bool, error)
 	Periods(ctx context.Context, home region.Name, company string) ([]payperiod.Period, error)
 	Folded(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error)
-	WorkSheet(ctx context.Context, home region.Name, work timesheet.Work) (timesheet.Sheet, error)
+	WorkSheet(ctx context.Context, home region.Name, work fold.Work) (fold.Sheet, error)
 	Staff(ctx context.Context, home string, q *people.Query, look board.Look) ([]people.Person, time.Duration, error)
 
-	Holders(ctx context.Context, home region.Name, badges []timesheet.Badge) ([]timesheet.Holding, error)
+	Holders(ctx context.Context, home region.Name, badges []fold.Badge) ([]fold.Holding, error)
 	PunchDetails(ctx context.Context, home, company string, days map[string][]attendance.Date, limit int) ([]punch.Request, error)
 	LeavePolicy(ctx context.Context, home, company string) (leave.Policy, error)
 	WageRates(ctx context.Context, home, company string, employees []string) (map[string]wages.Rates, error)
@@ -202,10 +202,10 @@ func (c *comparison) compareDays(ctx context.Context, rest span) error {
 		if c.Checked >= maxDays {
 			return errTooManyDays
 		}
-		var spans []timesheet.Span
+		var spans []fold.Span
 		for _, employee := range slices.Sorted(maps.Keys(c.dates)) {
 			for _, s := range c.dates[employee].within(window) {
-				spans = append(spans, timesheet.Span{Employee: employee, From: s.from, To: s.to})
+				spans = append(spans, fold.Span{Employee: employee, From: s.from, To: s.to})
 			}
 		}
 		for group := range slices.Chunk(spans, peoplePerRead) {
@@ -245,8 +245,8 @@ func (c *comparison) nextWindow(rest span) (window span, found bool) {
 	return all.within(window).extent(), true
 }
 
-func (c *comparison) compareSpans(ctx context.Context, spans []timesheet.Span) error {
-	sheet, err := c.store.WorkSheet(ctx, c.Home, timesheet.Work{Company: c.Company, Spans: spans})
+func (c *comparison) compareSpans(ctx context.Context, spans []fold.Span) error {
+	sheet, err := c.store.WorkSheet(ctx, c.Home, fold.Work{Company: c.Company, Spans: spans})
 	if err != nil {
 		return err
 	}

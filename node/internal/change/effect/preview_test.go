@@ -13,9 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -48,22 +48,22 @@ func (absentees) Staff(context.Context, string, *people.Query, board.Look) ([]pe
 	return []people.Person{{ID: "1", Name: "Anna Berg"}}, 0, nil
 }
 
-func (absentees) Holders(context.Context, region.Name, []timesheet.Badge) ([]timesheet.Holding, error) {
-	return []timesheet.Holding{{Badge: timesheet.Badge{ID: "card"}, Employee: "1"}}, nil
+func (absentees) Holders(context.Context, region.Name, []fold.Badge) ([]fold.Holding, error) {
+	return []fold.Holding{{Badge: fold.Badge{ID: "card"}, Employee: "1"}}, nil
 }
 
 func daily(end attendance.Clock) []attendance.Schedule {
 	return []attendance.Schedule{{Name: "daily", EffectiveFrom: today - 1000, CycleStart: today, Cycle: []*attendance.Shift{{Start: 540, End: end}}}}
 }
 
-func (a absentees) WorkSheet(ctx context.Context, _ region.Name, work timesheet.Work) (sheet timesheet.Sheet, err error) {
+func (a absentees) WorkSheet(ctx context.Context, _ region.Name, work fold.Work) (sheet fold.Sheet, err error) {
 	time.Sleep(a.delay)
 	settings := attendance.DefaultSettings("UTC")
 	settings.Calendar = "c"
 	sheet.RuleSet = &attendance.RuleSet{Settings: []attendance.Settings{settings}, Schedules: daily(1020), Holidays: []attendance.Holiday{holiday(100)}}
 	sheet.Periods = []payperiod.Period{{To: today - 2, Closed: true}}
 	for _, span := range work.Spans {
-		sheet.Rows = append(sheet.Rows, timesheet.Row{Timeline: attendance.Timeline{
+		sheet.Rows = append(sheet.Rows, fold.Row{Timeline: attendance.Timeline{
 			Employee: span.Employee, From: span.From, To: span.To, Rostered: true, Assignments: []attendance.Assignment{{Schedule: "daily"}},
 		}})
 	}
@@ -87,7 +87,7 @@ func TestTheLimitsOfAPreviewOfRules(t *testing.T) {
 	ending := func(end attendance.Clock) change.Plan {
 		return change.Plan{
 			Schedules: []change.Delta[change.DayKey, attendance.Schedule]{{New: &daily(end)[0]}},
-			Refold:    map[string]timesheet.Span{"": {From: today - 1000, To: attendance.MaxDate}},
+			Refold:    map[string]fold.Span{"": {From: today - 1000, To: attendance.MaxDate}},
 		}
 	}
 	moved := change.Plan{Holidays: []change.Delta[change.DayKey, attendance.Holiday]{
@@ -149,7 +149,7 @@ func TestAPreviewListsTheLargestChangeFirstAndClosedRunsApart(t *testing.T) {
 	work("0", today-5, 3)
 	draft.AddPlan(&change.Plan{
 		Shifts: []change.Delta[change.DayKey, *attendance.Shift]{{Key: change.DayKey{Employee: "2", Date: today + 3}, New: new((*attendance.Shift)(nil))}},
-		Refold: map[string]timesheet.Span{"2": {From: today + 3, To: today + 3}},
+		Refold: map[string]fold.Span{"2": {From: today + 3, To: today + 3}},
 	})
 	const want = `effect:
   total until yesterday (2 people): worked 0:00 to 7:00, left_early on 2 days

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -40,7 +40,7 @@ func (c *comparison) placePunches(ctx context.Context, firstDay attendance.Date)
 	for _, carrier := range carriers {
 		for _, p := range carried[carrier] {
 			owner := carrier
-			if h, found := timesheet.HolderAt(holdings[carrier], p.At); found {
+			if h, found := fold.HolderAt(holdings[carrier], p.At); found {
 				owner = h.Employee
 			}
 			c.placed[p.ID] = true
@@ -88,20 +88,20 @@ func (c *comparison) punchesOfBadges(ctx context.Context, firstDay attendance.Da
 }
 
 // holdings returns the holdings of some badges as the draft would leave them.
-func (c *comparison) holdings(ctx context.Context, ids []string) (map[string][]timesheet.Holding, error) {
-	badges := make([]timesheet.Badge, len(ids))
+func (c *comparison) holdings(ctx context.Context, ids []string) (map[string][]fold.Holding, error) {
+	badges := make([]fold.Badge, len(ids))
 	for i, id := range ids {
-		badges[i] = timesheet.Badge{Company: c.Company, ID: id}
+		badges[i] = fold.Badge{Company: c.Company, ID: id}
 	}
 	stored, err := c.store.Holders(ctx, c.Home, badges)
-	byBadge := make(map[string][]timesheet.Holding)
+	byBadge := make(map[string][]fold.Holding)
 	for _, h := range stored {
 		byBadge[h.ID] = append(byBadge[h.ID], h)
 	}
 	for _, b := range c.draft.badges {
-		list := slices.DeleteFunc(byBadge[b.Key.Badge], func(h timesheet.Holding) bool { return h.From.Equal(b.Key.From) })
+		list := slices.DeleteFunc(byBadge[b.Key.Badge], func(h fold.Holding) bool { return h.From.Equal(b.Key.From) })
 		if b.New != nil {
-			list = append(list, timesheet.Holding{Employee: b.New.Employee, From: b.Key.From, To: b.New.To})
+			list = append(list, fold.Holding{Employee: b.New.Employee, From: b.Key.From, To: b.New.To})
 		}
 		byBadge[b.Key.Badge] = list
 	}

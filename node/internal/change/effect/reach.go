@@ -8,8 +8,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // addRefolds notes the dates that a plan can alter. A plan has one range for each person, which is often far wider than a preview
@@ -109,8 +109,8 @@ func (c *comparison) includeWeekChanges(ctx context.Context) error {
 	if len(c.dates) == 0 {
 		return nil
 	}
-	someone := timesheet.Span{Employee: slices.Min(slices.Collect(maps.Keys(c.dates))), From: c.Today, To: c.Today}
-	sheet, err := c.store.WorkSheet(ctx, c.Home, timesheet.Work{Company: c.Company, Spans: []timesheet.Span{someone}})
+	someone := fold.Span{Employee: slices.Min(slices.Collect(maps.Keys(c.dates))), From: c.Today, To: c.Today}
+	sheet, err := c.store.WorkSheet(ctx, c.Home, fold.Work{Company: c.Company, Spans: []fold.Span{someone}})
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // These rules of an explanation each give a span of time outside the shifts.
@@ -51,7 +51,7 @@ type Span struct {
 // Folds has what is needed to fold some single days.
 type Folds struct {
 	rules     *attendance.Rules
-	timelines map[timesheet.DayKey]attendance.Timeline
+	timelines map[fold.DayKey]attendance.Timeline
 }
 
 // neighbours is how many dates on each side an approval can change the worked time of. A stretch of work that spans two dates shares
@@ -59,30 +59,30 @@ type Folds struct {
 const neighbours = 1
 
 // SpansOf returns what a store must load for the Folds of some days.
-func SpansOf(keys []timesheet.DayKey) []timesheet.Span {
-	spans := make([]timesheet.Span, len(keys))
+func SpansOf(keys []fold.DayKey) []fold.Span {
+	spans := make([]fold.Span, len(keys))
 	for i, key := range keys {
-		spans[i] = timesheet.Span{Employee: key.Employee, From: key.Date - neighbours, To: key.Date + neighbours}
+		spans[i] = fold.Span{Employee: key.Employee, From: key.Date - neighbours, To: key.Date + neighbours}
 	}
 	return spans
 }
 
 // NewFolds takes a sheet that was loaded for SpansOf.
-func NewFolds(sheet *timesheet.Sheet) (*Folds, error) {
+func NewFolds(sheet *fold.Sheet) (*Folds, error) {
 	rules, err := attendance.NewRules(*sheet.RuleSet)
 	if err != nil {
 		return nil, err
 	}
-	f := &Folds{rules: rules, timelines: make(map[timesheet.DayKey]attendance.Timeline, len(sheet.Rows))}
+	f := &Folds{rules: rules, timelines: make(map[fold.DayKey]attendance.Timeline, len(sheet.Rows))}
 	for i := range sheet.Rows {
 		t := sheet.Rows[i].Timeline
-		f.timelines[timesheet.DayKey{Employee: t.Employee, Date: t.From + neighbours}] = t
+		f.timelines[fold.DayKey{Employee: t.Employee, Date: t.From + neighbours}] = t
 	}
 	return f, nil
 }
 
 // Priced is like Day, but also folds the day and its neighbours without and with an approval.
-func (f *Folds) Priced(key timesheet.DayKey, now time.Time) Day {
+func (f *Folds) Priced(key fold.DayKey, now time.Time) Day {
 	day := f.Day(key, now)
 	if len(day.Spans) == 0 {
 		return day
@@ -98,7 +98,7 @@ func (f *Folds) Priced(key timesheet.DayKey, now time.Time) Day {
 }
 
 // Day describes a day, except for what it pays. A day whose records were erased has neither a version nor any time.
-func (f *Folds) Day(key timesheet.DayKey, now time.Time) Day {
+func (f *Folds) Day(key fold.DayKey, now time.Time) Day {
 	day := Day{Employee: key.Employee, Date: key.Date}
 	t, found := f.timelines[key]
 	if !found {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 const (
@@ -38,7 +38,7 @@ type Seen struct {
 }
 
 // Key returns the day that was seen.
-func (s Seen) Key() timesheet.DayKey { return timesheet.DayKey{Employee: s.Employee, Date: s.Date} }
+func (s Seen) Key() fold.DayKey { return fold.DayKey{Employee: s.Employee, Date: s.Date} }
 
 // LeftOut says why a decision has not been applied to a day.
 type LeftOut string
@@ -59,7 +59,7 @@ func (d *Decision) Validate() error {
 	if len(d.Days) == 0 || len(d.Days) > MaxDays {
 		return punch.InvalidField("days", "must list 1 to %d days", MaxDays)
 	}
-	listed := make(map[timesheet.DayKey]bool, len(d.Days))
+	listed := make(map[fold.DayKey]bool, len(d.Days))
 	for i, day := range d.Days {
 		field := fmt.Sprintf("days[%d]", i)
 		switch {
@@ -97,7 +97,7 @@ func (d *Decision) Corrections(day *Day, madeAt time.Time) []attendance.Correcti
 	list := make([]attendance.Correction, len(day.Spans))
 	for i, span := range day.Spans {
 		list[i] = attendance.Correction{
-			ID: d.correctionID(timesheet.DayKey{Employee: day.Employee, Date: day.Date}, i), Op: attendance.OpNote, Source: d.Source,
+			ID: d.correctionID(fold.DayKey{Employee: day.Employee, Date: day.Date}, i), Op: attendance.OpNote, Source: d.Source,
 			WorkDate: day.Date, From: span.From.UTC(), Until: span.Until.UTC(),
 			Decision: attendance.Accepted, Reason: d.Reason, Author: d.Author, MadeAt: madeAt,
 		}
@@ -106,7 +106,7 @@ func (d *Decision) Corrections(day *Day, madeAt time.Time) []attendance.Correcti
 }
 
 // correctionID returns a UUID of version 7 with the time of the decision's id.
-func (d *Decision) correctionID(key timesheet.DayKey, span int) attendance.ID {
+func (d *Decision) correctionID(key fold.DayKey, span int) attendance.ID {
 	const timeBytes = 6
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", d.ID, d.Source, key.Employee, key.Date, span))
 	id := d.ID
@@ -117,7 +117,7 @@ func (d *Decision) correctionID(key timesheet.DayKey, span int) attendance.ID {
 }
 
 // Has reports whether an earlier request has already applied the decision to a day.
-func (f *Folds) Has(d *Decision, key timesheet.DayKey) bool {
+func (f *Folds) Has(d *Decision, key fold.DayKey) bool {
 	first := d.correctionID(key, 0)
 	return slices.ContainsFunc(f.timelines[key].Corrections, func(c attendance.Correction) bool { return c.ID == first })
 }

@@ -3,7 +3,7 @@ package inbox
 import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/timesheet"
+	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 const (
@@ -23,13 +23,13 @@ type Query struct {
 	// UnflaggedFrom is the date from which days with too few minutes for a flag are wanted too, or zero. Closed runs have thousands
 	// of such days that nobody means to pay.
 	UnflaggedFrom attendance.Date
-	After         timesheet.DayKey
+	After         fold.DayKey
 	Limit         int
 }
 
 // Stored is a day that a Query has found.
 type Stored struct {
-	timesheet.DayKey
+	fold.DayKey
 	Name, Team          string
 	Unapproved, Waiting int64
 }

@@ -12,9 +12,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/terminal"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // These reasons distinguish this package's corrections from those that a person made, which an import must not cancel.
@@ -69,7 +69,7 @@ type Voids struct {
 	voids   map[attendance.ID][]correction.Entry // by target
 	edits   map[attendance.ID][]correction.Entry // the other corrections of punches, by target
 	added   map[string][]correction.Entry        // the punches that managers have added, by employee
-	holders map[string][]timesheet.Holding       // by badge
+	holders map[string][]fold.Holding            // by badge
 
 	all      map[string][]correction.Entry // the voids by employee, which the version of a Part covers
 	tag      []byte                        // see Undo
@@ -80,7 +80,7 @@ type Voids struct {
 func New(cfg terminal.Config) *Voids {
 	return &Voids{
 		cfg: cfg, voids: make(map[attendance.ID][]correction.Entry), edits: make(map[attendance.ID][]correction.Entry),
-		added: make(map[string][]correction.Entry), holders: make(map[string][]timesheet.Holding),
+		added: make(map[string][]correction.Entry), holders: make(map[string][]fold.Holding),
 		all: make(map[string][]correction.Entry),
 	}
 }
@@ -132,14 +132,14 @@ func (v *Voids) addedTo(employee string) (list []terminal.Punch) {
 // AddBadges adds entries of the roster.
 func (v *Voids) AddBadges(list ...Badge) {
 	for _, b := range list {
-		v.holders[b.Badge] = append(v.holders[b.Badge], timesheet.Holding{Employee: b.Employee, From: b.From.at, To: b.To.at})
+		v.holders[b.Badge] = append(v.holders[b.Badge], fold.Holding{Employee: b.Employee, From: b.From.at, To: b.To.at})
 	}
 }
 
 // owner returns the employee in whose days a punch counts. Corrections are filed under that employee, so that they appear in
 // the day's history and the rule against correcting one's own day applies.
 func (v *Voids) owner(p *terminal.Punch) string {
-	if h, found := timesheet.HolderAt(v.holders[p.Employee], p.At); found {
+	if h, found := fold.HolderAt(v.holders[p.Employee], p.At); found {
 		return h.Employee
 	}
 	return p.Employee

@@ -14,11 +14,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/lab/longtest"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // This file follows docs/using/costs.md, with fractions where the product has integers.
@@ -290,7 +290,7 @@ func (r *run) costReport(all prices, sealed map[*person][]attendance.Day, from, 
 
 func (r *run) adjustment(was, is *attendance.Day) board.Adjustment {
 	d := new(summary.OfDay(is)).PayBeyond(new(summary.OfDay(was)))
-	return board.Adjustment{WorkDate: is.Date, Document: r.encode(timesheet.Adjustment{
+	return board.Adjustment{WorkDate: is.Date, Document: r.encode(fold.Adjustment{
 		WorkDate: is.Date, BookedOn: r.closed.native() + 1, Totals: d.Totals, WorkedRounded: d.WorkedRounded,
 		Premiums: d.Premiums, AbsenceTotals: d.AbsenceTotals, OvertimeRates: d.OvertimeRates, Shares: d.Shares, Banked: d.Banking,
 	})}

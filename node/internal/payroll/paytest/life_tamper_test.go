@@ -13,9 +13,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 // alteration is what an administrator runs, and what a fault must then name.
@@ -121,7 +121,7 @@ func (l *life) alterDay(e *seal.LogEntry) *alteration {
 
 func (l *life) alterAdjustment(e *seal.LogEntry) *alteration {
 	date, seq, document := l.paidRow(e, "adjustments")
-	var a timesheet.Adjustment
+	var a fold.Adjustment
 	if json.Unmarshal([]byte(document), &a) != nil {
 		return nil
 	}

@@ -13,10 +13,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/report"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -168,9 +168,9 @@ func (l *life) dates() (from, to attendance.Date) {
 	return attendance.DateOf(l.first.time()), attendance.DateOf(l.last.time())
 }
 
-func (l *life) rebuild(into timesheet.Store) {
+func (l *life) rebuild(into fold.Store) {
 	from, to := l.dates()
-	_, err := timesheet.Rebuild{Home: l.home, Company: l.shop.Company, From: from, To: to, Chunk: 128, Clock: time.Now}.Run(l.t.Context(), into)
+	_, err := fold.Rebuild{Home: l.home, Company: l.shop.Company, From: from, To: to, Chunk: 128, Clock: time.Now}.Run(l.t.Context(), into)
 	must(l.t, err)
 }
 
@@ -215,7 +215,7 @@ func (l *life) expectCalmPhones() {
 func (l *life) expectCalm() {
 	l.rebuild(crdb.Present{DB: l.asNode})
 	l.seal()
-	days := timesheet.Comparison{Store: crdb.Present{DB: l.env.Store}}
+	days := fold.Comparison{Store: crdb.Present{DB: l.env.Store}}
 	if l.rebuild(&days); len(days.Differences) > 0 {
 		l.t.Errorf("the check finds other days than a rebuild: %v", days.Differences[0])
 	}

@@ -20,10 +20,10 @@ import (
 	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -114,8 +114,8 @@ func (l *life) serve() {
 	deps.Sealer = sealer
 	deps.Auth = l.tokens
 	deps.Log = slog.New(slog.NewTextHandler(l.t.Output(), nil))
-	deps.Settle = func(_ context.Context, days timesheet.Settlement, _ time.Duration) timesheet.Settled {
-		return timesheet.Settled{Done: days.Run(l.t.Context(), crdb.Present{DB: db}) == nil}
+	deps.Settle = func(_ context.Context, days fold.Settlement, _ time.Duration) fold.Settled {
+		return fold.Settled{Done: days.Run(l.t.Context(), crdb.Present{DB: db}) == nil}
 	}
 	api, err := httpapi.New(httpapi.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
 	must(l.t, err)

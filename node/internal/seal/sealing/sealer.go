@@ -23,7 +23,7 @@ import (
 )
 
 const (
-	// pollEvery is how often a Sealer reloads its key file and looks for work. The sweep of package timesheet has
+	// pollEvery is how often a Sealer reloads its key file and looks for work. The sweep of package fold has
 	// the same interval.
 	pollEvery = 5 * time.Second
 	duePage   = 256

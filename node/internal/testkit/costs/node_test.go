@@ -22,12 +22,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -41,7 +41,7 @@ type node struct {
 	db        *crdb.DB
 	directory *region.Directory
 	cluster   *region.Cluster
-	folder    *timesheet.Folder
+	folder    *fold.Folder
 	started   time.Time
 }
 
@@ -145,7 +145,7 @@ func (n *node) startDirectory(t *testing.T) {
 // the home's node.
 func (n *node) startFolder(t *testing.T) {
 	var err error
-	n.folder, err = timesheet.New(timesheet.DefaultConfig("visitor", "elsewhere"), timesheet.Deps{
+	n.folder, err = fold.New(fold.DefaultConfig("visitor", "elsewhere"), fold.Deps{
 		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.cluster.Snapshot, Homes: homes,
 		Level: opengate.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,

@@ -11,8 +11,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/timesheet"
 )
 
 //go:embed twins.sql
@@ -76,7 +76,7 @@ func executeEach(t *testing.T, admin *pgx.Conn, file string, args pgx.NamedArgs)
 }
 
 func (c twin) fold(t *testing.T, db *crdb.DB, only []string, from, to attendance.Date) {
-	days := timesheet.Settlement{Home: home, Company: c.id, Only: only, From: from, To: to, Refold: true}
+	days := fold.Settlement{Home: home, Company: c.id, Only: only, From: from, To: to, Refold: true}
 	check(t, days.Run(t.Context(), crdb.Present{DB: db}))
 }
 
