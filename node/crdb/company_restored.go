@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // restoredControl names the row of the table controls that marks a database as restored from a backup.
@@ -251,7 +251,7 @@ func (db *DB) ResendSince() string {
 // After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
 // for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
 // only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
-const RestoreSource = days.RestoreSource
+const RestoreSource = timesheet.RestoreSource
 
 // MaxResenders bounds Restore.Senders.
 const MaxResenders = 500

@@ -15,7 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/company/takeout"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // withheldColumns lists, by table, what a company's export leaves out: secrets, and values that only Punchclock can read. A
@@ -64,7 +64,7 @@ func (db *DB) BeginTakeout(ctx context.Context, by access.Actor, company string)
 		return head, err
 	}
 	// The export has no last date, so it asks about one that has not ended in any time zone.
-	head.Sources = days.NewCompleteness(days.CompleteUntil(&rules, dateOf(now)+1, now))
+	head.Sources = timesheet.NewCompleteness(timesheet.CompleteUntil(&rules, dateOf(now)+1, now))
 	return head, nil
 }
 

@@ -8,15 +8,15 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
 // ExplainDay folds one day from a fresh snapshot, so a correction shows before the stored day follows. Unlike Sheet it
 // uses the reads pool, because people must not hold up the background folds.
-func (db *DB) ExplainDay(ctx context.Context, home, company string, key fold.DayKey, now time.Time) (r days.Explanation, err error) {
+func (db *DB) ExplainDay(ctx context.Context, home, company string, key fold.DayKey, now time.Time) (r timesheet.Explanation, err error) {
 	var planned []history.AuditEntry
 	// An error of the fold is kept apart from the database's errors, because readCompany would retry it.
 	var refusal error
@@ -29,7 +29,7 @@ func (db *DB) ExplainDay(ctx context.Context, home, company string, key fold.Day
 		if err != nil {
 			return err
 		}
-		if r, refusal = days.Explain(&sheet, key, now); refusal == nil {
+		if r, refusal = timesheet.Explain(&sheet, key, now); refusal == nil {
 			v.queueAttribution(&r)
 			v.queueUncheckedPINs(&r)
 			db.queuePlanHistory(v, key.Employee, key.Date, &planned)
@@ -44,7 +44,7 @@ func (db *DB) ExplainDay(ctx context.Context, home, company string, key fold.Day
 }
 
 // queueAttribution adds the decisions about a report's corrections, and the names of the people involved.
-func (v *companyView) queueAttribution(r *days.Explanation) {
+func (v *companyView) queueAttribution(r *timesheet.Explanation) {
 	ids := make([][16]byte, len(r.Corrections))
 	for i := range ids {
 		ids[i] = r.Corrections[i].ID
@@ -58,12 +58,12 @@ func (v *companyView) queueAttribution(r *days.Explanation) {
 	}, v.queue(correctionRows+` AND c.correction_id = ANY ($4::uuid[]) AND d.decision IS NOT NULL ORDER BY c.correction_id`, ids))
 	const names = `SELECT e.employee_id, e.name, coalesce(e.team, '') FROM employees AS e WHERE HERE(e) AND e.name <> '' AND e.employee_id `
 	var id, name, team string
-	r.Imported = days.OnlyImported(&r.Day, "")
+	r.Imported = timesheet.OnlyImported(&r.Day, "")
 	r.People = make(map[string]string)
 	take := func() error {
 		r.People[id] = name
 		if id == r.Day.Employee {
-			r.Imported = days.OnlyImported(&r.Day, team)
+			r.Imported = timesheet.OnlyImported(&r.Day, team)
 		}
 		return nil
 	}
@@ -81,7 +81,7 @@ const missingOutsSQL = `SELECT d.employee_id, d.work_date,
 		AND NOT EXISTS (SELECT 1 FROM periods AS p WHERE HERE(p) AND p.state = 'closed' AND d.work_date BETWEEN p.from_date AND p.to_date)`
 
 // MissingOuts lists the days of open periods that lack a clock-out, the latest first.
-func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look board.Look) (list []days.MissingOut, age time.Duration, err error) {
+func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look board.Look) (list []timesheet.MissingOut, age time.Duration, err error) {
 	var dates []time.Time
 	for d := s.From; d <= s.To; d++ {
 		dates = append(dates, d.Time())
@@ -89,7 +89,7 @@ func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look b
 	args := []any{dates, s.Employee, s.Limit}
 	sql := missingOutsSQL + inScope(&args, s.Among, `d.employee_id`) + ` ORDER BY d.work_date DESC, d.employee_id LIMIT $6`
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) (err error) {
-		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (m days.MissingOut, err error) {
+		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (m timesheet.MissingOut, err error) {
 			var date time.Time
 			err = row.Scan(&m.Employee, &date, &m.Name)
 			m.Date = dateOf(date)

@@ -9,15 +9,15 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // hasFigures holds if the figures in the row d describe its document. Release 0.5 left them as they were, both when it wrote
 // another revision and when an erasure stripped the document, which emptied the digest of the rules.
-var hasFigures = fmt.Sprintf(`(d.figures_revision = d.revision AND d.rules <> '' AND (d.figures_flags & %[1]d) <> %[1]d)`, days.AttendedNoShow)
+var hasFigures = fmt.Sprintf(`(d.figures_revision = d.revision AND d.rules <> '' AND (d.figures_flags & %[1]d) <> %[1]d)`, timesheet.AttendedNoShow)
 
-// figureArrays are the columns of days.StoredFigures for the days of a fold. A day without figures gets the revision 0.
+// figureArrays are the columns of timesheet.StoredFigures for the days of a fold. A day without figures gets the revision 0.
 type figureArrays struct {
 	revision, late, overtime []int64
 	flags                    []int32
@@ -25,7 +25,7 @@ type figureArrays struct {
 
 func (a *figureArrays) add(d *fold.NewDay) {
 	var revision int64
-	stored, suffice := days.StoredFiguresOf(&d.Day)
+	stored, suffice := timesheet.StoredFiguresOf(&d.Day)
 	if suffice {
 		revision = d.Revision
 	}
@@ -43,11 +43,11 @@ var summedDaysSQL = `SELECT d.employee_id, CASE WHEN ` + hasFigures + ` THEN '' 
 // SummedPeople returns the listed people in the same order. It adds up the stored figures of their days, and returns only
 // the other days.
 func (db *DB) SummedPeople(
-	ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look,
-) (people []days.SummedPerson, err error) {
+	ctx context.Context, home string, q *timesheet.GridQuery, list []timesheet.GridPosition, look board.Look,
+) (people []timesheet.SummedPerson, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, look, func(_ context.Context, v *companyView) error {
-		people = make([]days.SummedPerson, len(list))
-		byID := make(map[string]*days.SummedPerson, len(list))
+		people = make([]timesheet.SummedPerson, len(list))
+		byID := make(map[string]*timesheet.SummedPerson, len(list))
 		ids := make([]string, len(list))
 		for i, e := range list {
 			people[i].Person = board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}
@@ -55,7 +55,7 @@ func (db *DB) SummedPeople(
 			ids[i] = e.Employee
 		}
 		var employee, document string
-		var sum days.StoredFigures
+		var sum timesheet.StoredFigures
 		var count int
 		db.planForArguments(v)
 		rows := v.queue(summedDaysSQL, ids, q.From.Time(), q.To.Time())
@@ -104,7 +104,7 @@ type figuresRow struct {
 	Employee string
 	Date     time.Time
 	Document string // empty if the day has no figures
-	days.StoredFigures
+	timesheet.StoredFigures
 }
 
 func (r *figuresRow) agrees() bool {
@@ -112,6 +112,6 @@ func (r *figuresRow) agrees() bool {
 	if decodeDay(&day, r.Document) != nil {
 		return false
 	}
-	figures, suffice := days.StoredFiguresOf(&day)
+	figures, suffice := timesheet.StoredFiguresOf(&day)
 	return suffice && figures == r.StoredFigures
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // hasException holds for the days in which summary.ExceptionsOf finds something. It repeats the predicate of the partial index
@@ -21,7 +21,7 @@ const hasException = `(status = 'absent' OR (strpos(document, '"marks":[') > 0 A
     AND strpos(document, '"marks":["worked_on_holiday"]') = 0 AND strpos(document, '"marks":["corrected","worked_on_holiday"]') = 0))`
 
 // GridEntries lists a page of a timesheet's people, those with exceptions first.
-func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, look board.Look) (list []days.GridPosition, err error) {
+func (db *DB) GridEntries(ctx context.Context, home string, q *timesheet.GridQuery, look board.Look) (list []timesheet.GridPosition, err error) {
 	var periods laterPeriods
 	read := func(lastRank int) (time.Duration, error) {
 		return db.lookByName(ctx, home, q.Company, look, true, func(ctx context.Context, v *companyView, by nameOrder) (err error) {
@@ -33,11 +33,11 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 	}
 	var age time.Duration
 	if q.Filter != "" {
-		age, err = read(days.RankException)
-	} else if age, err = read(days.RankEmployed); err == nil && len(list) < q.Limit {
+		age, err = read(timesheet.RankException)
+	} else if age, err = read(timesheet.RankEmployed); err == nil && len(list) < q.Limit {
 		// Finding the people of the last rank takes a pass over all days of the span, so it is done only when the other
 		// ranks do not fill the page.
-		age, err = read(days.RankOther)
+		age, err = read(timesheet.RankOther)
 	}
 	if err == nil && age == 0 {
 		memoize(ctx, periodsKey(q.Company), periods)
@@ -47,7 +47,7 @@ func (db *DB) GridEntries(ctx context.Context, home string, q *days.GridQuery, l
 
 // gridEntries reads a page of the people with a rank up to lastRank. It groups a union instead of joining, so that stale
 // statistics cannot lead the planner to a nested loop.
-func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRank int, by nameOrder) ([]days.GridPosition, error) {
+func (v *companyView) gridEntries(ctx context.Context, q *timesheet.GridQuery, lastRank int, by nameOrder) ([]timesheet.GridPosition, error) {
 	args := []any{q.From.Time(), q.To.Time(), lastRank, q.After.Rank, by.cursor(q.After.Name), q.After.Employee, q.Among.Everybody(), by.fold(q.Search), q.Limit}
 	var one string
 	if q.Employee != "" {
@@ -60,19 +60,19 @@ func (v *companyView) gridEntries(ctx context.Context, q *days.GridQuery, lastRa
 	parts := []string{
 		fmt.Sprintf(`SELECT e.employee_id, e.name, %s AS name_key, e.team, CASE WHEN (e.active_from IS NULL OR e.active_from < $5::date + 2)
 			AND (e.active_to IS NULL OR e.active_to > $4::date - 1) THEN %d END AS place, coalesce(e.postings, '') AS postings
-			FROM employees AS e WHERE HERE(e)`, by.key, days.RankEmployed) + one + chosen,
+			FROM employees AS e WHERE HERE(e)`, by.key, timesheet.RankEmployed) + one + chosen,
 		fmt.Sprintf(`SELECT d.employee_id, '', '', '', CASE d.status WHEN 'missing_out' THEN %d WHEN 'absent' THEN %d ELSE %d END, NULL::text`,
-			days.RankMissingOut, days.RankAbsent, days.RankException) + inPeriod + ` AND ` + hasException + ofKind(q.Filter),
+			timesheet.RankMissingOut, timesheet.RankAbsent, timesheet.RankException) + inPeriod + ` AND ` + hasException + ofKind(q.Filter),
 	}
-	if lastRank == days.RankOther {
-		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d, NULL::text`, days.RankOther)
+	if lastRank == timesheet.RankOther {
+		others := fmt.Sprintf(`SELECT employee_id, '', '', '', %d, NULL::text`, timesheet.RankOther)
 		parts = append(parts, others+` FROM adjustments AS a WHERE HERE(a) AND (`+adjusts+` OR `+booked+`)`+one)
 		// As in totals, only the roster decides who is in a team, so a team's page needs no people who merely have days.
 		if q.Among.Everybody() {
 			parts = append(parts, others+inPeriod+` GROUP BY employee_id`)
 		}
 	}
-	scan := func(row pgx.CollectableRow) (e days.GridPosition, err error) {
+	scan := func(row pgx.CollectableRow) (e timesheet.GridPosition, err error) {
 		var posted string
 		if err := row.Scan(&e.Rank, &e.Name, &e.Employee, &e.Team, &posted); err != nil {
 			return e, err
@@ -109,7 +109,7 @@ func ofKind(kind summary.Exception) string {
 }
 
 // GridPeople returns the listed people with their days and adjustments, in the same order.
-func (db *DB) GridPeople(ctx context.Context, home string, q *days.GridQuery, list []days.GridPosition, look board.Look) (people []board.Person, err error) {
+func (db *DB) GridPeople(ctx context.Context, home string, q *timesheet.GridQuery, list []timesheet.GridPosition, look board.Look) (people []board.Person, err error) {
 	span := board.Span{From: q.From, To: q.To}
 	_, err = db.readCompany(ctx, home, q.Company, look, func(_ context.Context, v *companyView) error {
 		db.planForArguments(v)

@@ -9,9 +9,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // The periods have gaps and any length, some are open, and some are named after another month.
@@ -39,7 +39,7 @@ func TestTheLaterPeriodsGiveTheSameRunsAsAll(t *testing.T) {
 				describe := func(periods []payperiod.Period) string {
 					calendar := payroll.Calendar{Stored: periods, Today: last}
 					run := calendar.On(date)
-					return fmt.Sprint(run, calendar.Skipped(run), days.PaidFrom(date-31, date, periods))
+					return fmt.Sprint(run, calendar.Skipped(run), timesheet.PaidFrom(date-31, date, periods))
 				}
 				if got, want := describe(later), describe(all); got != want {
 					t.Errorf("seed %d, %s: got %s, want %s", seed, date, got, want)

@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -46,7 +46,7 @@ func (db *DB) KioskFacts(ctx context.Context, home, company, first, last string,
 
 // queueUncheckedPINs finds the punches of an explanation that a kiosk accepted without checking the PIN. This takes a
 // statement of its own, because the fact is in the punch's note, which folds do not read.
-func (v *companyView) queueUncheckedPINs(r *days.Explanation) {
+func (v *companyView) queueUncheckedPINs(r *timesheet.Explanation) {
 	var days []time.Time
 	var ids [][16]byte
 	for i := range r.Punches {

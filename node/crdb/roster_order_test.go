@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 func TestNamesSortAndMatchWithoutCaseAndAccents(t *testing.T) {
@@ -39,7 +39,7 @@ func TestNamesSortAndMatchWithoutCaseAndAccents(t *testing.T) {
 			return ids
 		}
 		sheet := func(search string) (ids []string) {
-			q := days.GridQuery{Search: search, Limit: 1}
+			q := timesheet.GridQuery{Search: search, Limit: 1}
 			for q.Company, q.From, q.To = change.Company, date, date; len(ids) < 9; {
 				page, err := s.GridEntries(s.ctx, home, &q, fresh)
 				if must(err); len(page) == 0 {

@@ -7,8 +7,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -32,7 +32,7 @@ func (a *API) restore(c *call) (reply, error) {
 		Until   string          `json:"lost_until,omitempty"`
 		Senders []crdb.Resender `json:"senders"`
 		More    bool            `json:"more,omitzero"`
-	}{days.LocalTime(r.From, time.UTC), days.LocalTime(r.Until, time.UTC), r.Senders[:listed], listed < len(r.Senders)}, 0)
+	}{timesheet.LocalTime(r.From, time.UTC), timesheet.LocalTime(r.Until, time.UTC), r.Senders[:listed], listed < len(r.Senders)}, 0)
 }
 
 func (a *API) dueReview(c *call) (reply, error) {
@@ -96,5 +96,5 @@ func (co *company) paidBefore(run payroll.Run, restored time.Time) string {
 	if !run.MayHaveLostClosing(restored, zone) {
 		return ""
 	}
-	return days.LocalTime(restored, zone)
+	return timesheet.LocalTime(restored, zone)
 }

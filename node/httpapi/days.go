@@ -10,9 +10,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -55,7 +55,7 @@ func newWireTotals(co *company, p *board.Person, s *board.Span) wireTotals {
 	}
 	loc := co.location(s.To)
 	for i, a := range p.Adjustments {
-		w.Adjustments[i] = wireAdjustment{a.Period, a.WorkDate, days.LocalTime(a.MadeAt, loc), jsontext.Value(a.Document)}
+		w.Adjustments[i] = wireAdjustment{a.Period, a.WorkDate, timesheet.LocalTime(a.MadeAt, loc), jsontext.Value(a.Document)}
 	}
 	return w
 }

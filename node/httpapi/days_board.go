@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -87,8 +87,8 @@ type wireBoard struct {
 	BehindSince string `json:"behind_since,omitempty"`
 }
 
-func newCountCache(cfg days.CountCacheConfig, counter days.Counter, deps *Deps) *days.CountCache {
-	return days.NewCountCache(cfg, days.CountCacheDeps{
+func newCountCache(cfg timesheet.CountCacheConfig, counter timesheet.Counter, deps *Deps) *timesheet.CountCache {
+	return timesheet.NewCountCache(cfg, timesheet.CountCacheDeps{
 		Counter: counter, Homes: deps.Homes, Log: deps.Log,
 		Degraded: func() bool { return deps.Levels.Level() >= region.CachedBoards },
 	})
@@ -120,7 +120,7 @@ func (a *API) board(c *call) (reply, error) {
 		if co, err = a.company(c, home, look); err != nil {
 			return err
 		}
-		behind = days.MovingSince(&co.Company)
+		behind = timesheet.MovingSince(&co.Company)
 		if sites := sitesOf(q.Scope); len(sites) == 1 {
 			co = *co.at(sites[0])
 		}
@@ -151,7 +151,7 @@ func (a *API) board(c *call) (reply, error) {
 		return reply{}, err
 	}
 	body := newWireBoard(&co, &q, &page, &counts)
-	body.BehindSince = days.LocalTime(behind, co.location(q.Date))
+	body.BehindSince = timesheet.LocalTime(behind, co.location(q.Date))
 	return c.answerDerived(body, age)
 }
 

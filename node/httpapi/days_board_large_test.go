@@ -9,11 +9,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // cacheCounts replaces the cache of counts, before the first request.
-func (h *harness) cacheCounts(cfg days.CountCacheConfig, counter days.Counter) {
+func (h *harness) cacheCounts(cfg timesheet.CountCacheConfig, counter timesheet.Counter) {
 	h.API.counts.Close()
 	h.API.counts = newCountCache(cfg, counter, &h.deps)
 }
@@ -30,7 +30,7 @@ func (longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.L
 
 func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
 	h := newStaffedShop(t).serve(t)
-	cfg := days.DefaultCountCacheConfig()
+	cfg := timesheet.DefaultCountCacheConfig()
 	cfg.Keep = time.Hour
 	h.cacheCounts(cfg, longCounts{})
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusOK} {
@@ -42,16 +42,16 @@ func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
 
 func TestABoardListsSomeOutstandingSourcesAndAnExportAll(t *testing.T) {
 	s := newStaffedShop(t) // with one outstanding source
-	for i := range days.MaxOutstanding + 4 {
+	for i := range timesheet.MaxOutstanding + 4 {
 		s.hear(holding(fmt.Sprint("silent-", i), now.Add(-20*time.Minute)))
 	}
 	h := s.serve(t)
 	b := mustDecode[wireBoard](t, h.get(t, "/v1/days", auth.Manager, "boss").body)
-	if len(b.Outstanding) != days.MaxOutstanding || b.More != 5 {
-		t.Errorf("the board lists %d sources and leaves out %d, want %d and 5", len(b.Outstanding), b.More, days.MaxOutstanding)
+	if len(b.Outstanding) != timesheet.MaxOutstanding || b.More != 5 {
+		t.Errorf("the board lists %d sources and leaves out %d, want %d and 5", len(b.Outstanding), b.More, timesheet.MaxOutstanding)
 	}
 	export := h.get(t, fmt.Sprintf("/v1/export/days?from=%s&to=%[1]s", b.Date), auth.Payroll, "p")
-	if got := export.header.Get("Punchclock-Outstanding"); got != fmt.Sprint(days.MaxOutstanding+5) {
-		t.Errorf("the export says that %q sources are outstanding, want %d", got, days.MaxOutstanding+5)
+	if got := export.header.Get("Punchclock-Outstanding"); got != fmt.Sprint(timesheet.MaxOutstanding+5) {
+		t.Errorf("the export says that %q sources are outstanding, want %d", got, timesheet.MaxOutstanding+5)
 	}
 }

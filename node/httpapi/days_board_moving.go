@@ -7,7 +7,7 @@ import (
 	"github.com/maypok86/otter/v2"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -64,6 +64,6 @@ func (a *API) foldBoard(c *call, home string, q *board.Query, page *board.Page, 
 	if err != nil || folded.failed {
 		return 0, false
 	}
-	*page, *counts = days.PageOf(folded.rows, q)
+	*page, *counts = timesheet.PageOf(folded.rows, q)
 	return max(0, c.at.Sub(folded.at)), true
 }

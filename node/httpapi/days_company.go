@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // Homes is the node's directory of companies.
@@ -43,12 +43,12 @@ func (a *API) freshCompany(c *call) (co company, err error) {
 
 // location returns the company's time zone on a date, or UTC if this build does not know the zone.
 func (co *company) location(d attendance.Date) *time.Location {
-	return days.Location(&co.Company, "", d)
+	return timesheet.Location(&co.Company, "", d)
 }
 
 // locationOf returns a person's zone, or the company's if the name is empty or unknown.
 func (co *company) locationOf(own string, d attendance.Date) *time.Location {
-	return days.Location(&co.Company, own, d)
+	return timesheet.Location(&co.Company, own, d)
 }
 
 func (co *company) today() attendance.Date { return co.todayIn("") }
@@ -60,19 +60,19 @@ func (co *company) todayIn(own string) attendance.Date {
 
 // The completeness of data has one form, because a closed period stores it as responses show it.
 type (
-	wireComplete = days.Completeness
-	wireSource   = days.Source
+	wireComplete = timesheet.Completeness
+	wireSource   = timesheet.Source
 )
 
 // completeness returns how complete the data is up to the end of the date to, with all outstanding sources, and the
 // company's time zone on that date.
 func (co *company) completeness(to attendance.Date) (board.Completeness, *time.Location) {
-	return days.CompleteUntil(&co.Company, to, co.now)
+	return timesheet.CompleteUntil(&co.Company, to, co.now)
 }
 
 // complete returns the result of completeness in the form that responses use.
 func (co *company) complete(to attendance.Date) wireComplete {
-	return days.NewCompleteness(co.completeness(to))
+	return timesheet.NewCompleteness(co.completeness(to))
 }
 
 // fill sets a day's Complete field. The field is computed on every read instead of being stored, because completeness
@@ -83,7 +83,7 @@ func (co *company) fill(d *attendance.Day) {
 	if !c.Until.IsZero() {
 		d.Complete.Until = c.Until.In(loc).Truncate(time.Second)
 	}
-	for _, s := range c.Outstanding[:min(len(c.Outstanding), days.MaxOutstanding)] {
+	for _, s := range c.Outstanding[:min(len(c.Outstanding), timesheet.MaxOutstanding)] {
 		d.Complete.Silent = append(d.Complete.Silent, attendance.Source{
 			Name: s.Name, CompleteUntil: s.CompleteUntil().In(loc).Truncate(time.Second), Waiting: s.Waiting,
 		})
@@ -116,7 +116,7 @@ func (a *API) sources(c *call) (reply, error) {
 		Sources []wireSource `json:"sources"`
 	}{date, co.On(date).Zone, co.complete(date), make([]wireSource, len(co.Sources))}
 	for i := range co.Sources {
-		body.Sources[i] = days.NewSource(&co.Sources[i], co.location(date))
+		body.Sources[i] = timesheet.NewSource(&co.Sources[i], co.location(date))
 	}
 	return c.answerDerived(body, co.age)
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/region"
 )
 
 // followerCounts counts the aggregates of boards, and says that they come from a follower unless they are fresh.
 type followerCounts struct {
-	days.Counter
+	timesheet.Counter
 	looks []board.Look
 }
 
@@ -35,7 +35,7 @@ func TestBoard(t *testing.T) {
 	longtest.Keep(t, "it is the main path of the board")
 	s := newStaffedShop(t)
 	h := s.serve(t)
-	h.cacheCounts(days.DefaultCountCacheConfig(), &followerCounts{Counter: s.store})
+	h.cacheCounts(timesheet.DefaultCountCacheConfig(), &followerCounts{Counter: s.store})
 	got := h.get(t, "/v1/days", auth.Manager, "boss")
 	if got.status != 200 {
 		t.Fatalf("answered %d %s", got.status, got.body)
@@ -216,7 +216,7 @@ func TestBoardsShareTheirCounts(t *testing.T) {
 	degraded := level{}
 	h := s.serve(t, func(_ *Config, d *Deps) { d.Levels = &degraded })
 	counted := &followerCounts{Counter: s.store}
-	h.cacheCounts(days.CountCacheConfig{Keep: time.Hour}, counted) // a machine under load takes longer than the default
+	h.cacheCounts(timesheet.CountCacheConfig{Keep: time.Hour}, counted) // a machine under load takes longer than the default
 	for range 3 {
 		h.get(t, "/v1/days?limit=1", auth.Manager, "boss")
 	}

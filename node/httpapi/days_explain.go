@@ -6,9 +6,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/timesheet/inbox"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,7 +28,7 @@ func (a *API) explainDay(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var body struct {
-		days.Explanation
+		timesheet.Explanation
 		wireComplete
 		May     []change.Deed `json:"may"`
 		Version string        `json:"version"`
@@ -74,8 +74,8 @@ func (a *API) missingOuts(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 	var body struct {
-		Days []days.MissingOut `json:"days"`
-		More bool              `json:"more"`
+		Days []timesheet.MissingOut `json:"days"`
+		More bool                   `json:"more"`
 		wireComplete
 	}
 	var age time.Duration

@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,15 +22,15 @@ type wireGrid struct {
 	To   attendance.Date `json:"to"`
 	Zone string          `json:"zone"`
 	wireComplete
-	Settled   bool           `json:"settled"`
-	Employees []days.GridRow `json:"employees"`
-	Next      string         `json:"next,omitempty"`
+	Settled   bool                `json:"settled"`
+	Employees []timesheet.GridRow `json:"employees"`
+	Next      string              `json:"next,omitempty"`
 }
 
 // gridQuery reads everything but the dates, whose defaults depend on the company. It asks for one person more than the
 // page holds, to learn whether there is a next page.
-func (c *call) gridQuery(p *parameters) *days.GridQuery {
-	q := &days.GridQuery{Scope: c.scope(p), Search: p.text("search"), Filter: summary.Exception(p.text("filter")), Limit: p.limit(maxGridPage) + 1}
+func (c *call) gridQuery(p *parameters) *timesheet.GridQuery {
+	q := &timesheet.GridQuery{Scope: c.scope(p), Search: p.text("search"), Filter: summary.Exception(p.text("filter")), Limit: p.limit(maxGridPage) + 1}
 	if q.Filter != "" && !q.Filter.IsFilter() {
 		p.fail(punch.InvalidField("filter", "must be any, %s, or one of %v", summary.AwaitingApproval, summary.Exceptions))
 	}
@@ -80,7 +80,7 @@ func (a *API) timesheets(c *call) (reply, error) {
 
 // gridPage lists one page of people, settles their days and then reads the days. It does not list the people again after
 // settling, because someone who gained an exception would move to a page that the reader has already passed.
-func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look, sources wireComplete) (page wireGrid, err error) {
+func (a *API) gridPage(c *call, home string, q *timesheet.GridQuery, look board.Look, sources wireComplete) (page wireGrid, err error) {
 	// This must come before the list, because the sweep may fold someone's exception in between.
 	othersPending := q.Filter != "" && a.mayBePending(c, home, q.To)
 	list, err := a.store.GridEntries(c.ctx, home, q, look)
@@ -113,7 +113,7 @@ func (a *API) gridPage(c *call, home string, q *days.GridQuery, look board.Look,
 	return page, err
 }
 
-func daysOfListed(q *days.GridQuery, list []days.GridPosition) fold.Settlement {
+func daysOfListed(q *timesheet.GridQuery, list []timesheet.GridPosition) fold.Settlement {
 	s := fold.Settlement{From: q.From, To: q.To, Only: make([]string, len(list))}
 	for i := range list {
 		s.Only[i] = list[i].Employee

@@ -9,11 +9,11 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -43,7 +43,7 @@ type wireCoverage struct {
 
 // reportReader reads everyone's days for a report.
 type reportReader struct {
-	query *days.GridQuery
+	query *timesheet.GridQuery
 	look  board.Look
 	run   payroll.Export
 	// sums says that the stored figures may stand in for the days that have them.
@@ -52,7 +52,7 @@ type reportReader struct {
 	withDays bool
 
 	company  company
-	people   []days.GridPosition
+	people   []timesheet.GridPosition
 	covered  coverage
 	openDays int
 }
@@ -63,9 +63,9 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	var report days.Report
+	var report timesheet.Report
 	r.sums = r.query.Employee == "" // one person's report lists the days
-	err = r.each(c, func(person *days.SummedPerson) error {
+	err = r.each(c, func(person *timesheet.SummedPerson) error {
 		person.Payouts = r.run.Bank[person.Employee]
 		report.Add(person, !r.sums)
 		return nil
@@ -76,7 +76,7 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 	report.Sum()
 	return c.answerDerived(struct {
 		wireCoverage
-		days.Report
+		timesheet.Report
 	}{r.coverage(), report}, r.company.age)
 }
 
@@ -87,7 +87,7 @@ func (a *API) payTotals(c *call) (reply, error) {
 		return reply{}, err
 	}
 	var totals payroll.Totals
-	err = r.each(c, func(person *days.SummedPerson) error { return totals.Add(&r.run, &person.Person) })
+	err = r.each(c, func(person *timesheet.SummedPerson) error { return totals.Add(&r.run, &person.Person) })
 	if err != nil {
 		return reply{}, err
 	}
@@ -189,12 +189,12 @@ func (r *reportReader) list(c *call, home string) (err error) {
 	if len(r.people) > most {
 		return punch.Errorf(punch.TooLarge, "a report of %d dates covers at most %d people; the workbook of /v1/payroll/export has everyone", r.dates(), most)
 	}
-	slices.SortFunc(r.people, func(x, y days.GridPosition) int { return strings.Compare(x.Employee, y.Employee) })
+	slices.SortFunc(r.people, func(x, y timesheet.GridPosition) int { return strings.Compare(x.Employee, y.Employee) })
 	return nil
 }
 
 func (r *reportReader) settle(c *call, home string, s fold.Settlement) {
-	sources := days.NewCompleteness(r.company.completenessOfRun(&r.run))
+	sources := timesheet.NewCompleteness(r.company.completenessOfRun(&r.run))
 	r.covered = c.api.settle(c, home, reliance{Settlement: s, sources: sources, patience: pagePatience})
 	if r.covered.Done {
 		r.look = board.Look{Fresh: true, Nearby: !r.look.Fresh}
@@ -209,8 +209,8 @@ func (r *reportReader) coverage() wireCoverage {
 }
 
 // each visits the people with their days, and counts the open days.
-func (r *reportReader) each(c *call, visit func(*days.SummedPerson) error) error {
-	return r.eachPage(c, func(people []days.SummedPerson) error {
+func (r *reportReader) each(c *call, visit func(*timesheet.SummedPerson) error) error {
+	return r.eachPage(c, func(people []timesheet.SummedPerson) error {
 		for i := range people {
 			if err := visit(&people[i]); err != nil {
 				return err
@@ -221,14 +221,14 @@ func (r *reportReader) each(c *call, visit func(*days.SummedPerson) error) error
 }
 
 // eachPage is like each, but visits as many people at once as it holds in memory.
-func (r *reportReader) eachPage(c *call, visit func([]days.SummedPerson) error) error {
+func (r *reportReader) eachPage(c *call, visit func([]timesheet.SummedPerson) error) error {
 	pages := slices.Collect(slices.Chunk(r.people, reportPageDays/r.dates()))
 	for batch := range slices.Chunk(pages, reportPagesAtOnce) {
 		people, err := r.readPages(c, batch)
 		if err != nil {
 			return err
 		}
-		people = slices.DeleteFunc(people, func(p days.SummedPerson) bool { return !r.run.Group.Has(&p.Person) })
+		people = slices.DeleteFunc(people, func(p timesheet.SummedPerson) bool { return !r.run.Group.Has(&p.Person) })
 		for i := range people {
 			r.openDays += r.run.OpenDays(&people[i].Person)
 		}
@@ -240,8 +240,8 @@ func (r *reportReader) eachPage(c *call, visit func([]days.SummedPerson) error) 
 }
 
 // readPages reads pages concurrently, and returns their people in the order of the pages.
-func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.SummedPerson, error) {
-	people := make([][]days.SummedPerson, len(pages))
+func (r *reportReader) readPages(c *call, pages [][]timesheet.GridPosition) ([]timesheet.SummedPerson, error) {
+	people := make([][]timesheet.SummedPerson, len(pages))
 	ctx, fail := context.WithCancelCause(c.ctx)
 	defer fail(nil)
 	var reads routine.Group
@@ -259,10 +259,10 @@ func (r *reportReader) readPages(c *call, pages [][]days.GridPosition) ([]days.S
 	return slices.Concat(people...), nil
 }
 
-func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridPosition) (people []days.SummedPerson, err error) {
+func (r *reportReader) readPage(ctx context.Context, a *API, listed []timesheet.GridPosition) (people []timesheet.SummedPerson, err error) {
 	if !r.withDays {
 		for _, e := range listed {
-			people = append(people, days.SummedPerson{Person: board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}})
+			people = append(people, timesheet.SummedPerson{Person: board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}})
 		}
 		return people, nil
 	}
@@ -272,7 +272,7 @@ func (r *reportReader) readPage(ctx context.Context, a *API, listed []days.GridP
 			return err
 		}
 		whole, err := a.store.GridPeople(ctx, home, r.query, listed, r.look)
-		people = make([]days.SummedPerson, len(whole))
+		people = make([]timesheet.SummedPerson, len(whole))
 		for i := range whole {
 			people[i].Person = whole[i]
 		}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -74,7 +74,7 @@ func (a *API) settleDays(c *call, r *reliance) (fold.Settled, error) {
 	if err != nil {
 		return fold.Settled{}, err
 	}
-	r.From = days.PaidFrom(r.From, r.To, periods)
+	r.From = timesheet.PaidFrom(r.From, r.To, periods)
 	return a.deps.Settle(c.ctx, r.Settlement, a.cfg.Tempo.Limit(r.patience)-time.Since(began)), nil
 }
 

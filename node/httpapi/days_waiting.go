@@ -11,9 +11,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/internal/days"
-	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/timesheet/inbox"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -64,13 +64,13 @@ func (a *API) searchWaiting(c *call, p *parameters, unflagged bool, describe fun
 			s.To = s.company.today() + 1 // a person's zone, or the work date of a night, can be a date ahead
 		}
 		if !hasFrom {
-			s.From = inbox.DefaultFrom(s.To, days.FirstOpen(periods))
+			s.From = inbox.DefaultFrom(s.To, timesheet.FirstOpen(periods))
 		}
 		if s.From > s.To || s.To-s.From >= inbox.MaxDates {
 			return punch.InvalidField("from", "must be at most %d dates before to, and not after it", inbox.MaxDates-1)
 		}
 		if unflagged {
-			s.UnflaggedFrom = days.FirstOpen(periods)
+			s.UnflaggedFrom = timesheet.FirstOpen(periods)
 		}
 		body, err = describe(s)
 		return err

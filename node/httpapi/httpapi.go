@@ -24,11 +24,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -168,7 +168,7 @@ type API struct {
 	memory       memory // the memory that is reserved for punches and batches
 	logLimiter   rate.Sometimes
 	panicLimiter rate.Sometimes
-	counts       *days.CountCache
+	counts       *timesheet.CountCache
 	settled      *settledBoards
 	folded       *foldedBoards
 	probe        *writeProbe
@@ -187,7 +187,7 @@ func New(cfg Config, deps Deps) (*API, error) {
 		degraded:     newAtDoor(punch.Degraded, "only punches are accepted for now, because of load; retry after the time in Retry-After"),
 		logLimiter:   rate.Sometimes{Interval: logInterval},
 		panicLimiter: rate.Sometimes{Interval: logInterval},
-		counts:       newCountCache(days.DefaultCountCacheConfig(), deps.Store, &deps), codes: newCodeLimit(), eventsFor: eventsFor,
+		counts:       newCountCache(timesheet.DefaultCountCacheConfig(), deps.Store, &deps), codes: newCodeLimit(), eventsFor: eventsFor,
 		settled: newSettledBoards(), folded: newFoldedBoards(), probe: newWriteProbe(deps.Store.ProbeWrite),
 	}
 	var err error

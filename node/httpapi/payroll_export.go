@@ -13,11 +13,11 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -205,7 +205,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, *c
 // the backup.
 func (co *company) completenessOfRun(run *payroll.Export) (board.Completeness, *time.Location) {
 	if run.Closed(run.From, run.To) {
-		return days.ClosedCompleteUntil(&co.Company, run.To, run.ClosedAt(), co.now)
+		return timesheet.ClosedCompleteUntil(&co.Company, run.To, run.ClosedAt(), co.now)
 	}
 	return co.completeness(run.To)
 }

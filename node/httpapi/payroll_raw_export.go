@@ -12,9 +12,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -99,7 +99,7 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 			}
 		}
 		all, loc := co.completeness(q.To)
-		complete = feed.Completeness{Until: days.LocalTime(all.Until, loc), Outstanding: make([]string, len(all.Outstanding))}
+		complete = feed.Completeness{Until: timesheet.LocalTime(all.Until, loc), Outstanding: make([]string, len(all.Outstanding))}
 		for i := range all.Outstanding {
 			complete.Outstanding[i] = all.Outstanding[i].Name
 		}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -143,7 +143,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		end := closing.End()
 		w := wireChecklist{
 			Run: r.Run, wireComplete: covering(closing.Reports(), settled).wireComplete,
-			EndsAt: days.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
+			EndsAt: timesheet.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
 			Computing: closing.Computing(settled), PreviousOpen: r.calendar.Skipped(r.Run),
 			Checklist: open.Checklist, Marked: open.Marked, Adjusted: open.Adjusted,
 		}
@@ -212,7 +212,7 @@ func (a *API) payRunAdjustments(c *call) (reply, error) {
 			x := &list[i]
 			w.Adjustments = append(w.Adjustments, wireRunAdjustment{
 				Item:   payroll.Item{Employee: x.Employee, Name: x.Name, Date: x.WorkDate},
-				MadeAt: days.LocalTime(x.MadeAt, r.co.location(r.To)), Causes: x.Causes(), Difference: x.Adjustment,
+				MadeAt: timesheet.LocalTime(x.MadeAt, r.co.location(r.To)), Causes: x.Causes(), Difference: x.Adjustment,
 			})
 		}
 		return w, nil

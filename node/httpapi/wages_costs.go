@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -76,7 +76,7 @@ func (r *costReader) priceAll(c *call) error {
 	r.From = r.query.From
 	r.To = r.query.To
 	r.Today = r.company.today()
-	err := r.eachPage(c, func(page []days.SummedPerson) error {
+	err := r.eachPage(c, func(page []timesheet.SummedPerson) error {
 		list := make([]board.Person, len(page))
 		for i := range page {
 			list[i] = page[i].Person

@@ -10,10 +10,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -39,7 +39,7 @@ type Period struct {
 // PeriodResult is the period after a Period change, with what the change has found out about it.
 type PeriodResult struct {
 	payperiod.Period
-	Completeness days.Completeness
+	Completeness timesheet.Completeness
 	Document     string // stored with the period
 	Reopened     bool
 	BankPayouts  map[string][]bank.Payout // the record that a closing stores
@@ -99,7 +99,7 @@ func (p Period) judge(d *decision, closedAlready bool) error {
 			return refusal
 		}
 	} else {
-		result.Completeness = days.NewCompleteness(days.CompleteUntil(company, p.To, p.At))
+		result.Completeness = timesheet.NewCompleteness(timesheet.CompleteUntil(company, p.To, p.At))
 	}
 	document, err := json.Marshal(result.Completeness, json.Deterministic(true))
 	result.Document = string(document)

@@ -3,9 +3,9 @@ package change
 import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
-	"github.com/punchclock/punchclock/node/internal/days/inbox"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/timesheet/inbox"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

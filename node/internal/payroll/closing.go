@@ -5,8 +5,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -32,7 +32,7 @@ func (c Closing) End() time.Time {
 	}
 	var end time.Time
 	for _, name := range zones {
-		if there := c.Unsettled.End(c.Last, settings, days.Location(c.Company, name, c.Last)); there.After(end) {
+		if there := c.Unsettled.End(c.Last, settings, timesheet.Location(c.Company, name, c.Last)); there.After(end) {
 			end = there
 		}
 	}
@@ -40,9 +40,9 @@ func (c Closing) End() time.Time {
 }
 
 // Reports says whether all kiosks and time clocks have reported up to End.
-func (c Closing) Reports() days.Completeness {
+func (c Closing) Reports() timesheet.Completeness {
 	silentAfter := time.Duration(c.Company.On(c.Last).SilentAfterMinutes) * time.Minute
-	return days.NewCompleteness(board.Complete(c.Company.Sources, c.End(), c.Now, silentAfter), days.Location(c.Company, "", c.Last))
+	return timesheet.NewCompleteness(board.Complete(c.Company.Sources, c.End(), c.Now, silentAfter), timesheet.Location(c.Company, "", c.Last))
 }
 
 // Computing reports whether a closing would have to wait for folds.
@@ -65,7 +65,7 @@ const computingRetry = 10 * time.Second
 
 // Check returns how complete the period is, and an error that says what it waits for if it is not complete. settled is the
 // result of folding all its days again just before.
-func (c Closing) Check(settled fold.Settled) (days.Completeness, error) {
+func (c Closing) Check(settled fold.Settled) (timesheet.Completeness, error) {
 	state := c.Reports()
 	if !state.Complete || c.Unsettled.Open || c.Unsettled.FoldsPending {
 		state.Complete = false
@@ -79,7 +79,7 @@ func (c Closing) Check(settled fold.Settled) (days.Completeness, error) {
 	return state, nil
 }
 
-func (c Closing) incomplete(state *days.Completeness) error {
+func (c Closing) incomplete(state *timesheet.Completeness) error {
 	held := ""
 	if len(state.Outstanding) > 0 {
 		held = ", and " + state.Outstanding[0].Source + " is outstanding"

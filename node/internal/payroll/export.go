@@ -8,10 +8,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // An export reads each day only once, so the sheets of a workbook agree even if a correction arrives during the download.
@@ -78,7 +78,7 @@ func (r *Export) ClosedAt() (latest time.Time) {
 func (r *Export) OpenDays(p *board.Person) (n int) {
 	for i := range p.Days {
 		d := &p.Days[i]
-		if days.IsOpen(&d.Day) && !r.Closed(d.Date, d.Date) {
+		if timesheet.IsOpen(&d.Day) && !r.Closed(d.Date, d.Date) {
 			n++
 		}
 	}
@@ -94,7 +94,7 @@ func (r *Export) complete(openDays int) bool {
 type person struct {
 	Employee, Name, Team string
 	Hours                hours
-	Attendance           days.Figures
+	Attendance           timesheet.Figures
 	OpenDays             int
 	Exceptions           []finding
 }
@@ -162,12 +162,12 @@ func (r *Export) pages(yield func([]board.Person, error) bool) {
 
 func (r *Export) addUp(stored *board.Person) (p person, paid []fold.Adjustment, err error) {
 	p = person{Employee: stored.Employee, Name: stored.Name, Team: stored.Team, OpenDays: r.OpenDays(stored)}
-	sum := days.Sum{From: r.From, To: r.To}
+	sum := timesheet.Sum{From: r.From, To: r.To}
 	for i := range stored.Days {
 		d := &stored.Days[i].Day
 		sum.AddDay(d)
 		p.Exceptions = appendFindings(p.Exceptions, d, stored.Team)
-		p.Attendance.Add(days.FiguresOf(d))
+		p.Attendance.Add(timesheet.FiguresOf(d))
 	}
 	for _, row := range stored.Adjustments {
 		a, isPaid, err := sum.AddAdjustment(row)
@@ -200,9 +200,9 @@ func appendFindings(list []finding, d *attendance.Day, team string) []finding {
 		case "":
 			continue
 		case summary.BackDated:
-			if days.OnlyImported(d, team) {
+			if timesheet.OnlyImported(d, team) {
 				f.Label = "imported"
-				f.arrived = days.SentLateAt(d)
+				f.arrived = timesheet.SentLateAt(d)
 			}
 			if slices.ContainsFunc(list, f.sameImport) {
 				continue

@@ -5,8 +5,8 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // attendanceFields are the columns of the attendance report, before those for each kind of leave.
@@ -17,14 +17,14 @@ var attendanceFields = []string{
 // overtimeFields end a row of the attendance report, if any of them has a value.
 var overtimeFields = []string{"overtime_working_days", "overtime_rest_days", "overtime_holidays", summary.BankedHours, "time_off_taken", bankPaidOut}
 
-func overtimeFigures(f *days.Figures) []int64 {
+func overtimeFigures(f *timesheet.Figures) []int64 {
 	return []int64{f.OvertimeByDay.WorkingDays, f.OvertimeByDay.RestDays, f.OvertimeByDay.Holidays, f.Banked, f.TimeOffTaken, f.PaidOut}
 }
 
 // attendanceSheets writes the attendance report by team and by person. The teams are added up first, because their total
 // says which kinds of leave need columns.
 func (w *workbook) attendanceSheets(s *spool) error {
-	byTeam := days.TeamFigures{}
+	byTeam := timesheet.TeamFigures{}
 	err := s.each(func(p *person) error {
 		byTeam.Add(p.Team, p.Attendance)
 		return nil
@@ -52,7 +52,7 @@ func (w *workbook) attendanceSheets(s *spool) error {
 	})
 }
 
-func (w *workbook) attendanceRow(f days.Figures, total *days.Figures, cells ...xlsx.Cell) {
+func (w *workbook) attendanceRow(f timesheet.Figures, total *timesheet.Figures, cells ...xlsx.Cell) {
 	cells = append(cells, xlsx.Count(f.Due), xlsx.Count(f.Attended), xlsx.Count(f.Late), xlsx.Decimal(float64(f.LateSeconds)/60),
 		xlsx.Count(f.LeftEarly), xlsx.Count(f.MissingPunch), xlsx.Count(f.NoShow), amountCell(f.Overtime))
 	taken := map[string]attendance.AbsenceTotal{}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // Totals are the sums of an export's main columns, in seconds. Like those columns, they include adjustments.
@@ -38,7 +38,7 @@ type Rate struct {
 
 // Add counts the hours that an export pays a person.
 func (t *Totals) Add(r *Export, stored *board.Person) error {
-	sum := days.Sum{From: r.From, To: r.To}
+	sum := timesheet.Sum{From: r.From, To: r.To}
 	if err := sum.AddPerson(stored); err != nil {
 		return err
 	}

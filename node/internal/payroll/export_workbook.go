@@ -10,9 +10,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // sheetOrder gains new sheets at its end, because programs may find a sheet by its position.
@@ -93,7 +93,7 @@ func amountOrBlank(n int64) xlsx.Cell {
 // days writes a person's adjustments, days and payouts of banked overtime, which add up to their row in the summary. Days off are left out.
 func (w *workbook) days(p *board.Person, paid []fold.Adjustment) error {
 	for i := range paid {
-		w.day(p, &paid[i].Day, days.OfAdjustment(&paid[i]), w.label("adjustment"))
+		w.day(p, &paid[i].Day, timesheet.OfAdjustment(&paid[i]), w.label("adjustment"))
 	}
 	for i := range p.Days {
 		if d := &p.Days[i].Day; d.Totals != (attendance.Totals{}) || len(d.Sessions)+len(d.Marks)+len(d.Absences)+len(d.Holiday) > 0 {

@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // A sign-off records which version of a person's hours a manager has seen. Nothing ever marks it as undone. Instead,
@@ -60,7 +60,7 @@ type RunSheet struct {
 	SignOff    *SignOff `json:"-"`
 	SignerName string   `json:"-"`
 
-	sum days.Sum
+	sum timesheet.Sum
 }
 
 // signedDay is the part of a day that a sign-off covers. It leaves out what changes without anybody's doing, such as the

@@ -8,8 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // An export adds up stored days and adjustments, which are not sealed themselves. This file checks that they follow from the
@@ -203,7 +203,7 @@ func (c *payComparison) misbooked(a *fold.Adjustment) (period string, found bool
 // adjusted returns what an export pays for a day and one adjustment.
 func adjusted(day *attendance.Day, a *fold.Adjustment) Hours {
 	sum := summary.Of(*day)
-	sum.Add(days.OfAdjustment(a))
+	sum.Add(timesheet.OfAdjustment(a))
 	return hoursOfSummary(&sum)
 }
 

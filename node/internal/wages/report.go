@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // Costs are the planned and the actual cost of something.
@@ -169,14 +169,14 @@ func (e *Estimate) actual(w *Worker, person *Person, book func(attendance.Date, 
 			book(date, person.Adjustment(date, &hours)) // this leaves out the salary
 		}
 	}
-	sum := days.Sum{From: e.From, To: e.To}
+	sum := timesheet.Sum{From: e.From, To: e.To}
 	for _, row := range w.Adjustments {
 		a, paid, err := sum.AddAdjustment(row)
 		if err != nil {
 			return fmt.Errorf("employee %s: %w", w.Employee, err)
 		}
 		if paid {
-			book(a.BookedOn, person.Adjustment(row.WorkDate, new(days.OfAdjustment(&a))))
+			book(a.BookedOn, person.Adjustment(row.WorkDate, new(timesheet.OfAdjustment(&a))))
 		}
 	}
 	for i := range w.Payouts {

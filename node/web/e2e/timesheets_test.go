@@ -12,18 +12,18 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 type gridPage struct {
 	Settled   bool
-	Employees []days.GridRow
+	Employees []timesheet.GridRow
 	Next      string
 }
 
 // timesheets reads all pages, two people at a time.
-func (s *shop) timesheets(token, query string) (rows []days.GridRow) {
+func (s *shop) timesheets(token, query string) (rows []timesheet.GridRow) {
 	s.t.Helper()
 	for cursor := ""; ; {
 		var got gridPage
@@ -38,9 +38,9 @@ func (s *shop) timesheets(token, query string) (rows []days.GridRow) {
 }
 
 // settledHours reads everyone's hours from /v1/totals.
-func (s *shop) settledHours(dates string) map[string]days.Hours {
+func (s *shop) settledHours(dates string) map[string]timesheet.Hours {
 	s.t.Helper()
-	hours := make(map[string]days.Hours)
+	hours := make(map[string]timesheet.Hours)
 	wait(s.t, "settled totals", func() bool {
 		totals := api[struct {
 			Unchecked string
@@ -51,7 +51,7 @@ func (s *shop) settledHours(dates string) map[string]days.Hours {
 		}](s, s.token, "GET /v1/totals?fresh=1&"+dates, nil, 200)
 		for _, e := range totals.Employees {
 			overtime := e.OvertimeDailyRounded + e.OvertimeWeeklyRounded
-			h := days.Hours{Total: e.WorkedRounded, Overtime: overtime, Regular: e.WorkedRounded - overtime}
+			h := timesheet.Hours{Total: e.WorkedRounded, Overtime: overtime, Regular: e.WorkedRounded - overtime}
 			for _, a := range e.AbsenceTotals {
 				h.Leave += a.Seconds
 			}
@@ -88,10 +88,10 @@ func TestTimesheetsEqualTotals(t *testing.T) {
 	}
 	people := make(map[summary.Exception]int)
 	for _, row := range rows {
-		var sum days.Hours
+		var sum timesheet.Hours
 		kinds := make(map[summary.Exception]bool)
 		for _, c := range row.Days {
-			sum = days.Hours{Regular: sum.Regular + c.Regular, Overtime: sum.Overtime + c.Overtime, Leave: sum.Leave + c.Leave, Total: sum.Total + c.Total}
+			sum = timesheet.Hours{Regular: sum.Regular + c.Regular, Overtime: sum.Overtime + c.Overtime, Leave: sum.Leave + c.Leave, Total: sum.Total + c.Total}
 			for _, k := range c.Exceptions {
 				kinds[k] = true
 			}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/days"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -62,7 +62,7 @@ func forgetfulShop(t *testing.T, open opener) (s *shop, date string) {
 
 func (s *shop) missingOuts(token string) int {
 	s.t.Helper()
-	return len(api[struct{ Days []days.MissingOut }](s, token, "GET /v1/missing-clock-outs?fresh=1", nil, 200).Days)
+	return len(api[struct{ Days []timesheet.MissingOut }](s, token, "GET /v1/missing-clock-outs?fresh=1", nil, 200).Days)
 }
 
 func TestADaySaysWhyItsPatternDoesNotApply(t *testing.T) {
@@ -111,7 +111,7 @@ func TestExplanationRoute(t *testing.T) {
 	s.PostAs(anna, "/v1/corrections", object{"id": id, "employee": "anna", "op": "add", "kind": "out", "at": s.At(19-72, 0), "reason": "forgot"})
 	s.Post("/v1/corrections/"+id+"/decision", object{"decision": "accepted"})
 	s.AwaitFollowers() // for the names of devices
-	r := api[days.Explanation](s, anna, route, nil, 200)
+	r := api[timesheet.Explanation](s, anna, route, nil, 200)
 	if r.Day.Totals.Worked != 558*60 || r.WorkedRounded != 555*60 || r.ClosedRounded == nil || *r.ClosedRounded != 495*60 {
 		t.Errorf("want 9:18 rounded to 9:15, and 8:15 as closed, got %+v", r)
 	}
@@ -124,7 +124,7 @@ func TestExplanationRoute(t *testing.T) {
 		t.Errorf("want 78 minutes at 1.5 after 8 hours, got %+v", r.Applied)
 	}
 	s.Post("/v1/corrections", object{"id": idAt(time.Now()), "employee": "anna", "op": "void", "target": id, "work_date": date, "reason": "mistake"})
-	if r = api[days.Explanation](s, anna, route, nil, 200); fmt.Sprint(r.Undone) != "["+id+"]" || r.Day.Status != attendance.MissingOuts {
+	if r = api[timesheet.Explanation](s, anna, route, nil, 200); fmt.Sprint(r.Undone) != "["+id+"]" || r.Day.Status != attendance.MissingOuts {
 		t.Errorf("after undoing %s: undone %v, status %s", id, r.Undone, r.Day.Status)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/days/inbox"
+	"github.com/punchclock/punchclock/node/internal/timesheet/inbox"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 

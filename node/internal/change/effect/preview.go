@@ -12,10 +12,10 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -132,7 +132,7 @@ func (c *comparison) run(ctx context.Context) error {
 		return err
 	}
 
-	firstOpen := min(days.FirstOpen(periods), c.Today)
+	firstOpen := min(timesheet.FirstOpen(periods), c.Today)
 	if err := c.compareDays(ctx, span{firstOpen, c.Today - 1}); err != nil {
 		return err
 	}

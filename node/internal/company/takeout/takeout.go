@@ -14,10 +14,10 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // Format names the layout of the file.
@@ -49,8 +49,8 @@ type Head struct {
 	CreatedAt  time.Time `json:"created_at"`
 	ExportedAt time.Time `json:"exported_at"`
 	// Sources says how far the company's devices had reported.
-	Sources days.Completeness `json:"sources"`
-	Tables  []string          `json:"-"`
+	Sources timesheet.Completeness `json:"sources"`
+	Tables  []string               `json:"-"`
 }
 
 // Manifest is the last file of an export, so that only a whole export has one.

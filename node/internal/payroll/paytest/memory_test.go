@@ -11,7 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	productsettings "github.com/punchclock/punchclock/node/internal/company/settings"
-	report "github.com/punchclock/punchclock/node/internal/days"
+	report "github.com/punchclock/punchclock/node/internal/timesheet"
 	productpunch "github.com/punchclock/punchclock/node/punch"
 )
 

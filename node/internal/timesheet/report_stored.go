@@ -1,4 +1,4 @@
-package days
+package timesheet
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"

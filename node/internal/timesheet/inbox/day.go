@@ -11,9 +11,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/days"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // These rules of an explanation each give a span of time outside the shifts.
@@ -34,10 +34,10 @@ type Day struct {
 	Unapproved int64 `json:"unapproved_seconds"`
 	Waiting    int64 `json:"waiting_seconds"`
 	// Pays is by how much an approval would raise the worked hours, after breaks and rounding.
-	Pays     int64              `json:"pays_seconds"`
-	Spans    []Span             `json:"spans"`
-	Sessions []days.GridSession `json:"sessions"`
-	Doubts   []attendance.Mark  `json:"doubts,omitempty"`
+	Pays     int64                   `json:"pays_seconds"`
+	Spans    []Span                  `json:"spans"`
+	Sessions []timesheet.GridSession `json:"sessions"`
+	Doubts   []attendance.Mark       `json:"doubts,omitempty"`
 	// Requested says that a request about this time is undecided. That request is the place to decide it.
 	Requested bool `json:"requested,omitzero"`
 }
@@ -109,7 +109,7 @@ func (f *Folds) Day(key fold.DayKey, now time.Time) Day {
 	day.Version = Version(&e)
 	day.Unapproved = sum.Unapproved
 	day.Waiting = sum.Waiting
-	day.Sessions = days.SessionsOf(&e.Day)
+	day.Sessions = timesheet.SessionsOf(&e.Day)
 	day.Doubts = doubtsOf(&e.Day)
 	day.Spans = spansOf(&e, unapprovedTime)
 	day.Requested = slices.ContainsFunc(e.Corrections, func(c attendance.Correction) bool {
@@ -132,7 +132,7 @@ func spansOf(e *attendance.Explanation, rule attendance.Rule) (spans []Span) {
 // or declined. It leaves out the overtime, because approving one day changes that on the rest of the week.
 func Version(e *attendance.Explanation) string {
 	sum := summary.OfDay(&e.Day)
-	return etag.Version(days.SessionsOf(&e.Day), doubtsOf(&e.Day), sum.Unapproved, sum.Declined,
+	return etag.Version(timesheet.SessionsOf(&e.Day), doubtsOf(&e.Day), sum.Unapproved, sum.Declined,
 		spansOf(e, unapprovedTime), spansOf(e, approvedTime), spansOf(e, declinedTime))
 }
 
@@ -145,7 +145,7 @@ var doubtful = []attendance.Mark{
 func doubtsOf(d *attendance.Day) (doubts []attendance.Mark) {
 	for _, mark := range d.Marks {
 		kind := summary.ExceptionOfMark(mark)
-		backDated := kind == summary.BackDated && !days.OnlyImported(d, "")
+		backDated := kind == summary.BackDated && !timesheet.OnlyImported(d, "")
 		if kind == summary.MissingPunch || backDated || slices.Contains(doubtful, mark) {
 			doubts = append(doubts, mark)
 		}

@@ -1,4 +1,4 @@
-package days
+package timesheet
 
 import (
 	"slices"
