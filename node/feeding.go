@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/dispatch"
-	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/region"
 )
 

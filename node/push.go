@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 )
 
 // startPush starts to send reminders and push messages for the companies that this node sweeps. It must run after startMail,

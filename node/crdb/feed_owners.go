@@ -11,7 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 // An owner's webhook is a row of webhooks whose url is empty. Its address is in owner_url, and its state is 'owned' where

@@ -11,7 +11,7 @@ import (
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

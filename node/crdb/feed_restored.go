@@ -10,7 +10,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
+	"github.com/punchclock/punchclock/node/internal/feed/feedgap"
 )
 
 // feedRestoredControl names the row of the table controls that holds the time of the latest restore. Unlike

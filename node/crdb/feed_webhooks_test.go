@@ -12,8 +12,8 @@ import (
 
 	standard "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/feed"
 )
 
 func TestTheStandardLibraryVerifiesWebhooksThroughARotation(t *testing.T) {

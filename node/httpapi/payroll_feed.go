@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

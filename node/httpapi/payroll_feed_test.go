@@ -15,8 +15,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3filter"
 
-	"github.com/punchclock/punchclock/node/feed"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

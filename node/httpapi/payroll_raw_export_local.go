@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"

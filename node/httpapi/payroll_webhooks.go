@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 func (a *API) listWebhooks(c *call) (reply, error) {

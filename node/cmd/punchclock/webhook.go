@@ -10,7 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/feed"
+	"github.com/punchclock/punchclock/node/internal/feed"
 )
 
 // webhookCommand is `punchclock webhook`.

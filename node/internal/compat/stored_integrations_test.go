@@ -17,8 +17,8 @@ import (
 	standard "github.com/standard-webhooks/standard-webhooks/libraries/go"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/feed"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/notify/webpush"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/notify/webpush"
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
 )
 
 // keyedSigner is a signer with the secret from which it was made.

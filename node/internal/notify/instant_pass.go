@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 // mostInstant bounds the reminders, and separately the events, of one pass. The rest follow in the next round.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 // NewSecret returns a random secret in the form that Standard Webhooks libraries take. The letters and digits after its

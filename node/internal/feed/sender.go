@@ -11,7 +11,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 // WebhookStore is the database as a Sender needs it. All calls concern companies of one home that are not moving.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 // watch finds the webhooks of one kind that may have work, without reading the idle ones. A round reads the webhooks of three

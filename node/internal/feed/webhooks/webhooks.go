@@ -1,5 +1,5 @@
 // Package webhooks has the rules for the webhooks that a company's owners manage: which are valid, who may change which,
-// and what is kept of a delivery's result. It sends nothing; node/feed delivers both these webhooks and the operator's.
+// and what is kept of a delivery's result. It sends nothing; node/internal/feed delivers both these webhooks and the operator's.
 package webhooks
 
 import (

@@ -1,5 +1,5 @@
 // Package feedgap describes the permanent gaps in the numbers of a company's change feed, which retention and restores
-// leave. It neither reads nor writes changes. node/feed/DESIGN.md gives the reasons for its rules.
+// leave. It neither reads nor writes changes. node/internal/feed/DESIGN.md gives the reasons for its rules.
 package feedgap
 
 import (

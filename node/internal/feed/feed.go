@@ -10,7 +10,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/feedgap"
+	"github.com/punchclock/punchclock/node/internal/feed/feedgap"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/payroll/webhooks"
+	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
 
 func TestARoundReadsNewsBacklogsAndItsTurn(t *testing.T) {
