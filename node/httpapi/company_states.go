@@ -6,7 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/company/takeout"
+	"github.com/punchclock/punchclock/node/internal/takeout"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -8,9 +8,9 @@ import (
 	"os"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/internal/company/takeout"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/takeout"
 )
 
 // exportCompanyCommand is `punchclock company export`.

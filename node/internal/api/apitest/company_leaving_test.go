@@ -14,7 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/company/takeout"
+	"github.com/punchclock/punchclock/node/internal/takeout"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
