@@ -13,13 +13,13 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
-	"github.com/punchclock/punchclock/node/internal/files/punchfile"
 	"github.com/punchclock/punchclock/node/internal/files/rosterfile"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // maxFilePunches keeps a response to a few megabytes. It is enough for a month of 200 people who also punch their lunch

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/punchfile"
+	"github.com/punchclock/punchclock/node/internal/punchfile"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // farAhead is how far a line may lie ahead of this machine's clock and still be sent. Nodes refuse such a line too, but

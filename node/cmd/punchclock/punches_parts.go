@@ -7,8 +7,8 @@ import (
 	"net/http"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/internal/files/punchfile"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
 // sendParts has a node store the corrections of some actions, provided that the punches are still as the plan found them. After

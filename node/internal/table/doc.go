@@ -6,5 +6,5 @@
 //
 // What the columns mean is up to the callers, with one exception. Timecards, the rows that time and payroll programs
 // export with the ins, outs and breaks of a shift, are read here. Their times are returned as the file shows them, and
-// node/terminal turns them into instants and punch ids.
+// node/internal/punchfile/terminal turns them into instants and punch ids.
 package table

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
 func (s *Shop) card(employee, from, until string) string {

@@ -16,9 +16,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/lab/longtest"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // Every seed tries every layout in memory. A seed with a node also takes one layout through two real companies.

@@ -22,5 +22,5 @@ func TestTheHeadersInTheManualAreCurrent(t *testing.T) {
 			columns = append(columns, c)
 		}
 	}
-	manual.Section(t, "../../docs/reference/import-columns.md", "punches", manual.Headers(columns))
+	manual.Section(t, "../../../../docs/reference/import-columns.md", "punches", manual.Headers(columns))
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
 var seeds = flag.Int("seeds", 100, "how many random histories of imports to try")

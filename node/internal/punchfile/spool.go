@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // spoolMemory is how many bytes a spool holds before it writes them out. That is about 50,000 punches, so usual files

@@ -2,7 +2,7 @@ package punchfile
 
 import (
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
 // MaxProposed is how many punches and corrections a Proposal may have in a request, which then stays below 1 MiB.

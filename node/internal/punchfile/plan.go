@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
-	"github.com/punchclock/punchclock/node/terminal"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
 // Source reads what a company has stored. The route reads the database, and the command calls the API.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // otherReading is what an ATTLOG file yields when it is read with the layout that was not chosen. It finds the punches of an

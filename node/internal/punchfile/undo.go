@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/files/undo"
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 // ErrBuried refuses an undo that would put the shifts that its import has replaced beside those of another import.

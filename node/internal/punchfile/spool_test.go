@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/terminal"
 )
 
 func TestImportNoticesLookalikeIDs(t *testing.T) {
