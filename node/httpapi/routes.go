@@ -3,7 +3,7 @@ package httpapi
 import (
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/files/movein"
+	"github.com/punchclock/punchclock/node/internal/imports/movein"
 	"github.com/punchclock/punchclock/node/internal/rota"
 )
 
