@@ -27,7 +27,7 @@ OTELCOL         := $(TOOLS)/otelcol-$(OTELCOL_VERSION)
 
 LAST_RELEASE = $(shell grep -oE '^[0-9a-f]+' scripts/compat/releases | tail -n 1)
 
-# Packages to test, and flags of go test, such as PKG=./node/batcher/... TESTFLAGS='-run Poison -v'.
+# Packages to test, and flags of go test, such as PKG=./node/internal/intake/batcher/... TESTFLAGS='-run Poison -v'.
 PKG       ?= ./...
 TESTFLAGS ?=
 export TESTFLAGS

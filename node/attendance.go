@@ -3,11 +3,11 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/batcher"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/intake/batcher"
 	"github.com/punchclock/punchclock/region"
 )
 

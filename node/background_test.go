@@ -3,7 +3,7 @@ package node
 import (
 	"testing"
 
-	"github.com/punchclock/punchclock/node/dispatch"
+	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/region"
 )

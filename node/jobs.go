@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/region"
 )
 

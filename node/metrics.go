@@ -11,10 +11,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/controls"
 	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/intake/listener"
+	"github.com/punchclock/punchclock/node/internal/intake/peer"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/routing"
-	"github.com/punchclock/punchclock/node/listener"
-	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
 )
 

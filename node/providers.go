@@ -3,9 +3,9 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/dispatch"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
+	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 )
 
 func (n *Node) openProviders(context.Context) (err error) {

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/intake/listener"
+	"github.com/punchclock/punchclock/node/internal/intake/peer"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/listener"
-	"github.com/punchclock/punchclock/node/peer"
 )
 
 // certificates are the certificates that this node presents, and the CAs by which it checks its peers.

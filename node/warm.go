@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/intake/peer"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/region"
 )
 

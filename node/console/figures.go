@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
 
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 )
 
 // ReadFigures extracts a node's figures from its existing metrics, so that the console adds no work to the path of a

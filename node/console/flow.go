@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 )
 
 // pair is an entry region and a home region.

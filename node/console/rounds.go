@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -86,11 +86,11 @@ var layers = []layer{
 		reason: "Connections know no tables.",
 	},
 	{
-		name: gate, packages: []string{"node/internal/overload/admission", "node/internal/overload/fair", "node/peer/peerpb"},
+		name: gate, packages: []string{"node/internal/overload/admission", "node/internal/overload/fair", "node/internal/intake/peer/peerpb"},
 		reason: "A refusal is decided before anything is known about the request.",
 	},
 	{
-		name: punchPath, packages: []string{"node/listener", "node/dispatch", "node/batcher", "node/peer"}, mayImport: []string{gate},
+		name: punchPath, packages: []string{"node/internal/intake/listener", "node/internal/intake/dispatch", "node/internal/intake/batcher", "node/internal/intake/peer"}, mayImport: []string{gate},
 		reason: "No rule of attendance may delay a punch, and the steps of its path are joined only by package node.",
 	},
 	{
@@ -106,7 +106,7 @@ var layers = []layer{
 		reason: "The folder region decides where work is done, and knows nothing of the node that does it.",
 	},
 	{
-		name: cluster, mayImport: []string{cluster, "region/...", "node/peer/peerpb", "node/internal/access"},
+		name: cluster, mayImport: []string{cluster, "region/...", "node/internal/intake/peer/peerpb", "node/internal/access"},
 		packages: []string{
 			"node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
 			"node/rehome", "node/backup", "node/internal/routing/...",
@@ -190,23 +190,23 @@ func TestEveryPackageKeepsToItsLayer(t *testing.T) {
 func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 	enterRoot(t)
 	for pkg, mistakes := range map[string][]string{
-		"node":                      {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
-		"node/punch":                {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
-		"node/internal/access/auth": {"node/attendance", "node/internal/fold"},
-		"region":                    {"node/punch"},
-		"node/attendance":           {"node/internal/fold", "node/internal/people/roster", "node/crdb"},
-		"node/batcher":              {"node/attendance", "node/dispatch", "node/crdb"},
-		"node/dispatch":             {"node/peer", "node/batcher", "region/gossip"},
-		"node/httpapi":              {"node/dispatch", "node/web"},
-		"node/crdb":                 {"node/httpapi", "node/internal/overload/admission", "region/gossip"},
-		"node/internal/change":      {"node/crdb", "node/httpapi"},
-		"node/internal/new/subject": {"node/crdb", "node/internal/store/dbconn", "node/batcher", "node/client", "node/lab/longtest"},
-		"node/client":               {"node/httpapi", "node/attendance"},
-		"node/web":                  {"node/internal/access/auth", "node/crdb"},
-		"node/lab/drill":            {"node/crdb", "node/httpapi", "node/attendance"},
-		"node/lab/drill/audit":      {"node/client", "node/punch", "node/internal/store/compact"},
-		"node/lab/payroll":          {"node/punch"},
-		"region/gossip":             {"node/batcher", "node/punch", "node/adminapi"},
+		"node":                          {"node/lab/cluster", "node/internal/testkit", "node/internal/api/apitest"},
+		"node/punch":                    {"node/attendance", "node/internal/overload/admission", "node/internal/zone"},
+		"node/internal/access/auth":     {"node/attendance", "node/internal/fold"},
+		"region":                        {"node/punch"},
+		"node/attendance":               {"node/internal/fold", "node/internal/people/roster", "node/crdb"},
+		"node/internal/intake/batcher":  {"node/attendance", "node/internal/intake/dispatch", "node/crdb"},
+		"node/internal/intake/dispatch": {"node/internal/intake/peer", "node/internal/intake/batcher", "region/gossip"},
+		"node/httpapi":                  {"node/internal/intake/dispatch", "node/web"},
+		"node/crdb":                     {"node/httpapi", "node/internal/overload/admission", "region/gossip"},
+		"node/internal/change":          {"node/crdb", "node/httpapi"},
+		"node/internal/new/subject":     {"node/crdb", "node/internal/store/dbconn", "node/internal/intake/batcher", "node/client", "node/lab/longtest"},
+		"node/client":                   {"node/httpapi", "node/attendance"},
+		"node/web":                      {"node/internal/access/auth", "node/crdb"},
+		"node/lab/drill":                {"node/crdb", "node/httpapi", "node/attendance"},
+		"node/lab/drill/audit":          {"node/client", "node/punch", "node/internal/store/compact"},
+		"node/lab/payroll":              {"node/punch"},
+		"region/gossip":                 {"node/internal/intake/batcher", "node/punch", "node/adminapi"},
 	} {
 		own, _ := layerOf(pkg)
 		for _, imported := range mistakes {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/console"
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 )
 
 // figuresFor is how long this node's figures are cached. Consoles on several other nodes may poll them at the same time.

@@ -1,4 +1,4 @@
-// Package readbatch lets concurrent reads of many companies share their statements, as node/batcher does for punches. It
+// Package readbatch lets concurrent reads of many companies share their statements, as node/internal/intake/batcher does for punches. It
 // caches nothing: the rows that a caller gets come from a read that began after her call.
 package readbatch
 

@@ -12,9 +12,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/batcher"
+	"github.com/punchclock/punchclock/node/internal/intake/batcher"
+	"github.com/punchclock/punchclock/node/internal/intake/peer"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
-	"github.com/punchclock/punchclock/node/peer"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/punch/punchtest"
 	"github.com/punchclock/punchclock/region"

@@ -13,7 +13,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -9,7 +9,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/batcher"
+	"github.com/punchclock/punchclock/node/internal/intake/batcher"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/node/punch/punchtest"
 )

@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/peer/peerpb"
+	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
