@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/batcher"

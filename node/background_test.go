@@ -3,8 +3,8 @@ package node
 import (
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
-	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/region"
 )
 

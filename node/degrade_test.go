@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )

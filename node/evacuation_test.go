@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"

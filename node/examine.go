@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/status"
 )

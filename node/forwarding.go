@@ -6,8 +6,8 @@ import (
 
 	"go.opentelemetry.io/otel/metric"
 
-	"github.com/punchclock/punchclock/node/internal/routing"
-	"github.com/punchclock/punchclock/node/internal/routing/forward"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing/forward"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -9,12 +9,12 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
-	"github.com/punchclock/punchclock/node/controls"
-	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/controls"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/intake/listener"
 	"github.com/punchclock/punchclock/node/internal/intake/peer"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
-	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/region"
 )
 

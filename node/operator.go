@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"log/slog"
 
-	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/controls"
-	"github.com/punchclock/punchclock/node/health"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
-	"github.com/punchclock/punchclock/node/internal/routing"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/controls"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 )
 
 // TestAnOperatorNeedsNoIdentityProvider uses a token that was made before the identity provider went away, and that it has

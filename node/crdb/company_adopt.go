@@ -27,7 +27,7 @@ import (
 //
 // A killed run leaves the company closed on both sides, and never open on both. Each run raises the epoch in the first step,
 // and its copy has that epoch plus copyAhead. So only the latest run can hand over, and only its copy can be written and
-// opened. node/rehome/testdata/homes.pml is a model of these steps, and must change with them.
+// opened. node/internal/cluster/rehome/testdata/homes.pml is a model of these steps, and must change with them.
 
 // These are the suspension reasons that record the state of an adoption. The old database has adopting during the copy
 // and handedOver afterwards, and the copy has arriving. The copy needs a reason of its own so that a command in which the
@@ -107,7 +107,7 @@ func (db *DB) Adopt(ctx context.Context, old *DB, id string, home region.Name) (
 	return copied, nil
 }
 
-// stepDone logs a step under its name in node/rehome/testdata/homes.pml. The tests stop a run at these lines.
+// stepDone logs a step under its name in node/internal/cluster/rehome/testdata/homes.pml. The tests stop a run at these lines.
 func (db *DB) stepDone(ctx context.Context, company, step, table string) {
 	db.log.DebugContext(ctx, "migrate-from has finished a step", "company", company, "step", step, "table", table)
 }

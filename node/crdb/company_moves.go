@@ -29,8 +29,8 @@ const (
 		AND (day, employee_id, punch_id) >= ($3::date, $4::text, $5::uuid)`
 )
 
-// The methods in this file are the store of node/rehome. A move has three steps: Flip makes the new region the company's
-// home, Carry and CarryAttendance move the rows there in batches, and Finish ends the move. node/rehome/DESIGN.md shows
+// The methods in this file are the store of node/internal/cluster/rehome. A move has three steps: Flip makes the new region the company's
+// home, Carry and CarryAttendance move the rows there in batches, and Finish ends the move. node/internal/cluster/rehome/DESIGN.md shows
 // why these statements, together with those of Writer, neither lose nor duplicate a punch.
 
 const moveSQL = `SELECT company_id, home_region::text, coalesce(moving_from::text, ''), epoch FROM companies `

@@ -8,12 +8,12 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/punchclock/punchclock/node/internal/cluster/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// travel says on which node the requests of a route are served. node/internal/routing/forward/DESIGN.md explains
+// travel says on which node the requests of a route are served. node/internal/cluster/routing/forward/DESIGN.md explains
 // forwarding.
 type travel uint8
 

@@ -17,7 +17,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/routing/forward"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing/forward"
 	"github.com/punchclock/punchclock/region"
 )
 

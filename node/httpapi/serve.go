@@ -17,9 +17,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing/forward"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/routing/forward"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )

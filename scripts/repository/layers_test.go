@@ -48,7 +48,7 @@ var layers = []layer{
 	{
 		name: lab, packages: []string{"node/lab/...", "node/cmd/punchclock-lab"},
 		mayImport: []string{
-			lab, independent, devices, "the audit", "node/adminapi", "node/internal/access/auth", "node/internal/config", "node/internal/access/enrol",
+			lab, independent, devices, "the audit", "node/internal/cluster/adminapi", "node/internal/access/auth", "node/internal/config", "node/internal/access/enrol",
 			"node/internal/access/signin", "node/internal/store/compact", "node/internal/store/statements",
 			"node/internal/company/storedrules", "node/internal/testkit/sqlrelay", "tracing/monitoring",
 		},
@@ -68,7 +68,7 @@ var layers = []layer{
 	},
 	{
 		name: "the API", packages: []string{"node/httpapi"},
-		mayImport: []string{"the store", rules, calculation, gate, "node/internal/access/auth", "node/internal/routing/forward"},
+		mayImport: []string{"the store", rules, calculation, gate, "node/internal/access/auth", "node/internal/cluster/routing/forward"},
 		reason:    "Handlers reach the path of a punch through interfaces, which package node fills.",
 	},
 	{
@@ -78,7 +78,7 @@ var layers = []layer{
 	},
 	{
 		name: "the store", packages: []string{"node/crdb"},
-		mayImport: []string{connections, rules, calculation, "node/internal/access/auth", "node/internal/routing"},
+		mayImport: []string{connections, rules, calculation, "node/internal/access/auth", "node/internal/cluster/routing"},
 		reason:    "The store knows nothing of HTTP or of the other nodes.",
 	},
 	{
@@ -108,8 +108,8 @@ var layers = []layer{
 	{
 		name: cluster, mayImport: []string{cluster, "region/...", "node/internal/intake/peer/peerpb", "node/internal/access"},
 		packages: []string{
-			"node/adminapi", "node/console", "node/controls", "node/health", "node/keyrotation",
-			"node/rehome", "node/backup", "node/internal/routing/...",
+			"node/internal/cluster/adminapi", "node/internal/cluster/console", "node/internal/cluster/controls", "node/internal/cluster/health", "node/internal/cluster/keyrotation",
+			"node/internal/cluster/rehome", "node/backup", "node/internal/cluster/routing/...",
 		},
 		reason: "Where work is done does not depend on what the work is.",
 	},
@@ -206,7 +206,7 @@ func TestTheLayersForbidTheUsualMistakes(t *testing.T) {
 		"node/lab/drill":                {"node/crdb", "node/httpapi", "node/attendance"},
 		"node/lab/drill/audit":          {"node/client", "node/punch", "node/internal/store/compact"},
 		"node/lab/payroll":              {"node/punch"},
-		"region/gossip":                 {"node/internal/intake/batcher", "node/punch", "node/adminapi"},
+		"region/gossip":                 {"node/internal/intake/batcher", "node/punch", "node/internal/cluster/adminapi"},
 	} {
 		own, _ := layerOf(pkg)
 		for _, imported := range mistakes {

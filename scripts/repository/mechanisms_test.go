@@ -56,8 +56,8 @@ var startOwnGoroutines = []string{
 	"node/internal/access/signin/service.go",
 	"node/internal/firstrun/trial.go",
 	"node/internal/notify/round.go",
-	"node/internal/routing/forward/links.go",
-	"node/internal/routing/forward/receiver.go",
+	"node/internal/cluster/routing/forward/links.go",
+	"node/internal/cluster/routing/forward/receiver.go",
 	"node/internal/store/dbconn/gateways.go",
 	"node/internal/store/dbconn/pool.go", // a statement may outlive its request, and calls routine.Safely itself
 	"node/internal/store/dbconn/primary.go",

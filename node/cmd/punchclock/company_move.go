@@ -13,7 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/rehome"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/tracing"
 )

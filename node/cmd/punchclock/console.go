@@ -15,9 +15,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/adminapi"
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/rehome"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/web"
 	"github.com/punchclock/punchclock/region"
 )

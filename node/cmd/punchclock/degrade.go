@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/forecast"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
 )
 
 // degradeCommand is `punchclock degrade`.

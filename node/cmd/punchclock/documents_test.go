@@ -13,7 +13,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/punchclock/punchclock/node/forecast"
+	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
 	"github.com/punchclock/punchclock/node/internal/config"
 )
 

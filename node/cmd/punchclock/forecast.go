@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/crdb"
-	"github.com/punchclock/punchclock/node/forecast"
+	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
 )
 
 // forecastCommand is `punchclock forecast`.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/keyrotation"
+	"github.com/punchclock/punchclock/node/internal/cluster/keyrotation"
 	"github.com/punchclock/punchclock/region/gossip"
 )
 

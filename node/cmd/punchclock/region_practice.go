@@ -12,9 +12,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/console"
-	"github.com/punchclock/punchclock/node/internal/routing"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/console"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 )
 
 // practiceCommand is `punchclock region practice`.

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 )
 
 func TestAPracticeEndsAtTheFirstBreach(t *testing.T) {

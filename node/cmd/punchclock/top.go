@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/console"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/console"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 

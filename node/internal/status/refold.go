@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 )
 

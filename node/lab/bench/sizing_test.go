@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/forecast"
+	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
 )
 
 func mustWriteSizing(t *testing.T, r *results) (dir string) {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 )
 
 // shareScenarios move a part of a region's traffic.

@@ -9,8 +9,8 @@ import (
 	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
-	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 )
 

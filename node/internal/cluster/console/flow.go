@@ -3,7 +3,7 @@ package console
 import (
 	"slices"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/punchclock/punchclock/node/adminapi"
-	"github.com/punchclock/punchclock/node/internal/routing"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 )
 
 // Screen writes states for a terminal.

@@ -7,7 +7,7 @@ import (
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/rehome"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

@@ -13,9 +13,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/health"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
-	"github.com/punchclock/punchclock/node/internal/routing"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

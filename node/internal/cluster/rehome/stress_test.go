@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
 )
 

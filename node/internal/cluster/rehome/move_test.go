@@ -17,9 +17,9 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -87,7 +87,7 @@ func TestEveryColumnIsCarried(t *testing.T) {
 		if err != nil || len(columns) < 19 {
 			t.Fatalf("columns %v, %v", columns, err)
 		}
-		carried, compared := mustRead(t, "../crdb/dml/carry.sql"), mustRead(t, "../crdb/dml/differing.sql")
+		carried, compared := mustRead(t, "../../../crdb/dml/carry.sql"), mustRead(t, "../../../crdb/dml/differing.sql")
 		for _, c := range columns {
 			if c != "crdb_region" && strings.Count(carried, c) < 2 {
 				t.Errorf("carry.sql does not carry %s", c)

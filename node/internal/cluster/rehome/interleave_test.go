@@ -10,8 +10,8 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/rehome"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -46,7 +46,7 @@ func TestRetryMeetsACarry(t *testing.T) {
 					t.Fatal(err)
 				}
 				oldest := items[len(items)-1]
-				tag, err := tx.Exec(s.ctx, mustRead(t, "../crdb/dml/carry.sql"), "us-east", "eu-west", company, oldest.ID.Day(), "", [16]byte{})
+				tag, err := tx.Exec(s.ctx, mustRead(t, "../../../crdb/dml/carry.sql"), "us-east", "eu-west", company, oldest.ID.Day(), "", [16]byte{})
 				if err == nil && tag.RowsAffected() == 20 {
 					_, err = tx.Exec(s.ctx, `DELETE FROM punches WHERE crdb_region = 'us-east' AND company_id = $1`, company)
 				}

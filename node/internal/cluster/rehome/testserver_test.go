@@ -19,10 +19,10 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/node/rehome"
 )
 
 // upgradeVariable names the CockroachDB binary to upgrade to.

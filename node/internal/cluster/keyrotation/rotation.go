@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/region/gossip"
 )
 

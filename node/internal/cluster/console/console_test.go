@@ -14,7 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 	"github.com/punchclock/punchclock/region"
 )
@@ -150,7 +150,7 @@ func TestDeadNodeIsShownAndDelaysNothing(t *testing.T) {
 
 // TestFiguresAreMetricsThatExist: a metric with another name would be missing in the console without a word.
 func TestFiguresAreMetricsThatExist(t *testing.T) {
-	page, err := os.ReadFile("../../docs/reference/metrics.md")
+	page, err := os.ReadFile("../../../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/punchclock/punchclock/node/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
 	"github.com/punchclock/punchclock/region"
 )
