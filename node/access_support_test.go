@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -100,7 +100,7 @@ func (f *firm) enrol(maker, role, subject string) (token string) {
 // run runs a command with the operator's database account.
 func (f *firm) run(args ...string) string {
 	f.t.Helper()
-	url := f.w.cluster.Database.URLAs(crdb.OperatorRole, cluster.DatabaseName, "us-east")
+	url := f.w.cluster.Database.URLAs(store.OperatorRole, cluster.DatabaseName, "us-east")
 	out, err := exec.CommandContext(longtest.Context(f.t), shared.binary, append(args, "--database-url="+url)...).CombinedOutput()
 	if err != nil {
 		f.t.Fatalf("punchclock %v: %v\n%s", args, err, out)

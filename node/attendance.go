@@ -3,11 +3,11 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/health"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/batcher"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -24,7 +24,7 @@ func (n *Node) openTimesheet(context.Context) (err error) {
 	cfg.PollEvery = n.tempo.Poll(cfg.PollEvery)
 	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = fold.New(cfg, fold.Deps{
-		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
+		Store: n.db, Present: store.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
 		Mixed: n.besideAnotherRelease, Level: n.foldingLevel,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})

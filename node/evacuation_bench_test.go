@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/region"
 )
@@ -104,11 +104,11 @@ func operatorsOf(b *testing.B, c *cluster.Cluster) (clients []adminapi.Client) {
 	return clients
 }
 
-func benchStore(b *testing.B, c *cluster.Cluster) *crdb.DB {
+func benchStore(b *testing.B, c *cluster.Cluster) *store.DB {
 	b.Helper()
-	db, err := crdb.Open(b.Context(), crdb.Config{
+	db, err := store.Open(b.Context(), store.Config{
 		URL: c.DatabaseURL("us-east"), ConnectionsPerHome: 1, ReadConnections: 1, ConnectTimeout: 2 * time.Second, AttemptTimeout: 10 * time.Second,
-	}, crdb.Deps{Log: discard, Meter: noMeter, Tracer: noTracer})
+	}, store.Deps{Log: discard, Meter: noMeter, Tracer: noTracer})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -136,7 +136,7 @@ func awaitEvacuated(t *testing.T, n *cluster.Node) {
 // poll of the database.
 func TestAnEvacuationWhileTheDatabaseIsFrozen(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, w *world) {
-		if w.store.Engine != crdb.CockroachDB {
+		if w.store.Engine != store.CockroachDB {
 			t.Skip("only CockroachDB's processes can be frozen here")
 		}
 		n := w.cluster.Region("us-east")[0]

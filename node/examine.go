@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/health"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/status"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // Examine does what a node does before it serves, and reports each step. It joins no cluster, takes no punch and stores
@@ -65,7 +65,7 @@ func Examine(ctx context.Context, cfg config.Node, deps Deps) (found []status.Fi
 	}
 	report("database", fmt.Sprintf("%s, regions %v", n.db.Engine, n.regions.All()), nil)
 	report("rights", "", step(func(ctx context.Context) error { return status.ExamineRights(ctx, n.db) }))
-	if n.db.Engine == crdb.PostgreSQL {
+	if n.db.Engine == store.PostgreSQL {
 		err = step(func(ctx context.Context) (err error) {
 			note, err = status.ExamineDurability(ctx, n.db)
 			return err

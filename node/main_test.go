@@ -17,9 +17,9 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/traceview"
@@ -97,7 +97,7 @@ var regions = []string{"us-east", "eu-west", "ap-south"}
 type world struct {
 	cluster *cluster.Cluster
 	db      *pgxpool.Pool
-	store   *crdb.DB
+	store   *store.DB
 }
 
 func (w *world) close() error {
@@ -193,10 +193,10 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 	if w.db, err = pgxpool.New(ctx, c.DatabaseURL("us-east")); err != nil {
 		t.Fatal(err)
 	}
-	w.store, err = crdb.Open(ctx, crdb.Config{
+	w.store, err = store.Open(ctx, store.Config{
 		URL: c.DatabaseURL("us-east"), ConnectionsPerHome: 1, ReadConnections: 4,
 		ConnectTimeout: 2 * time.Second, AttemptTimeout: 10 * time.Second,
-	}, crdb.Deps{Log: discard, Meter: noMeter, Tracer: noTracer})
+	}, store.Deps{Log: discard, Meter: noMeter, Tracer: noTracer})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -208,8 +208,8 @@ func mustWorld(t *testing.T, e cluster.Engine) *world {
 // company creates a company with the home, and returns its id.
 func (w *world) company(t *testing.T, home string) string {
 	t.Helper()
-	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	out, err := w.store.CreateCompanies(longtest.Context(t), access.Operator("test"), []crdb.Company{c})
+	c := store.Company{ID: "c-" + punch.NewID().String(), Name: t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
+	out, err := w.store.CreateCompanies(longtest.Context(t), access.Operator("test"), []store.Company{c})
 	if err != nil || out[0] != nil {
 		t.Fatalf("create company: %v, %v", err, out)
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
@@ -79,11 +79,11 @@ func TestRulesAndPanelsNameExistingMetrics(t *testing.T) {
 		canary.Check(longtest.Context(t))
 		there.scrape(t, url, byScraper("instance", "canary"))
 		there.scrape(t, timeClocks(t), byScraper("instance", "gateway"))
-		if w.store.Engine == crdb.CockroachDB { // which does not tell its region
+		if w.store.Engine == store.CockroachDB { // which does not tell its region
 			there.scrape(t, w.console(t)+"/_status/vars", byScraper("instance", "db"), byScraper("cloud_region", "us-east"))
 		}
 		for _, name := range slices.Sorted(maps.Keys(named)) {
-			here := w.store.Engine == crdb.CockroachDB || strings.HasPrefix(name, "punchclock_")
+			here := w.store.Engine == store.CockroachDB || strings.HasPrefix(name, "punchclock_")
 			if here && there[name] == nil && unseen[name] == "" {
 				t.Errorf("%s: nothing shows a metric %s", named[name], name)
 			}

@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
@@ -36,6 +35,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/status"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
@@ -83,7 +83,7 @@ type Node struct {
 	// The parts, in the order of their start.
 	telemetry *tracing.Telemetry
 	certs     certificates
-	db        *crdb.DB
+	db        *store.DB
 	regions   *routing.Regions
 	proximity *dbconn.Proximity // nil on CockroachDB
 	placement *routing.Placement

@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -216,5 +216,5 @@ func secure(t *testing.T, settings *config.Node) {
 
 // nodeURL returns the database URL of a region's nodes.
 func (w *world) nodeURL(region string) string {
-	return w.cluster.Database.URLAs(crdb.NodeRole, cluster.DatabaseName, region)
+	return w.cluster.Database.URLAs(store.NodeRole, cluster.DatabaseName, region)
 }

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/replicas"
@@ -21,7 +21,7 @@ func ownServer(t *testing.T) (*replicas.Server, config.Node) {
 	server := replicas.Start(t, 0)[0]
 	mustBinary(t)
 	mustRun(t, replicas.URL(server), "migrate", "--regions=us-east", "--insecure")
-	cfg := plainSettings(t, strings.Replace(replicas.URL(server), "postgres@", crdb.NodeRole+"@", 1))
+	cfg := plainSettings(t, strings.Replace(replicas.URL(server), "postgres@", store.NodeRole+"@", 1))
 	cfg.Insecure, cfg.Deployment, cfg.Public.Addr = true, "upkeep", freeAddr(t)
 	return server, cfg
 }

@@ -13,7 +13,6 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
@@ -33,6 +32,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 	"github.com/punchclock/punchclock/node/internal/status"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/web"
 	"github.com/punchclock/punchclock/region"
@@ -124,11 +124,11 @@ func (n *Node) startDatabase(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.db, err = crdb.Open(ctx, crdb.Config{
+	n.db, err = store.Open(ctx, store.Config{
 		URL: url, Home: n.cfg.Region, ConnectionsPerHome: n.cfg.DB.ConnectionsPerHome, ReadConnections: n.cfg.DB.ReadConnections,
 		MoveConnections: foldConnections,
 		ConnectTimeout:  n.cfg.DB.ConnectTimeout, AttemptTimeout: n.cfg.PunchTimeout / 3, Tempo: n.tempo,
-	}, crdb.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider})
+	}, store.Deps{Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider})
 	if err != nil {
 		return err
 	}
@@ -382,7 +382,7 @@ func (n *Node) startControls(ctx context.Context) error {
 
 // startUpkeepWatch keeps the state of PostgreSQL's backups and disk for the status and the metrics.
 func (n *Node) startUpkeepWatch(ctx context.Context) error {
-	if n.db.Engine != crdb.PostgreSQL {
+	if n.db.Engine != store.PostgreSQL {
 		return nil
 	}
 	n.closer.goUntilClosed(ctx, "backups and disk", n.reporter.WatchUpkeep)

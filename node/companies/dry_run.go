@@ -3,8 +3,8 @@ package companies
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -12,10 +12,10 @@ import (
 // ListCompanies has returned. That is enough, because an import lists all existing companies before it writes.
 type dryStore struct {
 	store  Store
-	listed map[string]crdb.Company
+	listed map[string]store.Company
 }
 
-func (s dryStore) ListCompanies(ctx context.Context, after string, limit int) ([]crdb.Company, error) {
+func (s dryStore) ListCompanies(ctx context.Context, after string, limit int) ([]store.Company, error) {
 	page, err := s.store.ListCompanies(ctx, after, limit)
 	for _, c := range page {
 		s.listed[c.ID] = c
@@ -23,7 +23,7 @@ func (s dryStore) ListCompanies(ctx context.Context, after string, limit int) ([
 	return page, err
 }
 
-func (s dryStore) CreateCompanies(_ context.Context, _ access.Actor, list []crdb.Company) ([]error, error) {
+func (s dryStore) CreateCompanies(_ context.Context, _ access.Actor, list []store.Company) ([]error, error) {
 	outcomes := make([]error, len(list))
 	for i, c := range list {
 		if is, ok := s.listed[c.ID]; ok && (is.Name != c.Name || is.HomeRegion != c.HomeRegion || is.TimeZone != c.TimeZone) {

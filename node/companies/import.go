@@ -1,5 +1,5 @@
 // Package companies is the operator's import of companies from a file. It accounts for every line of the file. The
-// companies themselves, and the fence around their homes, belong to node/crdb.
+// companies themselves, and the fence around their homes, belong to node/internal/store.
 package companies
 
 import (
@@ -10,16 +10,16 @@ import (
 	"io"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // Store is the database of companies.
 type Store interface {
-	CreateCompanies(ctx context.Context, by access.Actor, list []crdb.Company) ([]error, error)
-	ListCompanies(ctx context.Context, after string, limit int) ([]crdb.Company, error)
+	CreateCompanies(ctx context.Context, by access.Actor, list []store.Company) ([]error, error)
+	ListCompanies(ctx context.Context, after string, limit int) ([]store.Company, error)
 }
 
 var schema = table.Schema{Columns: []table.Column{
@@ -100,7 +100,7 @@ func Import(ctx context.Context, file io.Reader, deps Deps) (Result, error) {
 		return Result{}, err
 	}
 	if deps.DryRun {
-		deps.Store = dryStore{store: deps.Store, listed: make(map[string]crdb.Company)}
+		deps.Store = dryStore{store: deps.Store, listed: make(map[string]store.Company)}
 	}
 	in := &importer{deps: deps, names: newNames(), lines: make(map[string]int), result: Result{Report: lines.Report()}}
 	if err := in.readExisting(ctx); err != nil {
@@ -122,7 +122,7 @@ type importer struct {
 
 type numbered struct {
 	line    int
-	company crdb.Company
+	company store.Company
 }
 
 func (in *importer) readExisting(ctx context.Context) error {
@@ -164,7 +164,7 @@ func (in *importer) readLines(ctx context.Context, lines *table.Reader) error {
 // take reads the company of a line into the batch, or refuses the line.
 func (in *importer) take(l *table.Row) {
 	in.result.Lines++
-	c := crdb.Company{ID: l.Field("company"), Name: l.Field("name"), HomeRegion: l.Field("home_region"), TimeZone: l.Field("time_zone")}
+	c := store.Company{ID: l.Field("company"), Name: l.Field("name"), HomeRegion: l.Field("home_region"), TimeZone: l.Field("time_zone")}
 	err := l.Err
 	if err == nil {
 		err = c.Validate(in.deps.Regions)
@@ -188,7 +188,7 @@ func (in *importer) flush(ctx context.Context) error {
 	if len(in.batch) == 0 {
 		return nil
 	}
-	list := make([]crdb.Company, len(in.batch))
+	list := make([]store.Company, len(in.batch))
 	for i, b := range in.batch {
 		list[i] = b.company
 	}

@@ -12,27 +12,27 @@ import (
 	"golang.org/x/text/encoding"
 	utf "golang.org/x/text/encoding/unicode"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 // memory is a Store in memory. Company "taken" exists with other values than any file has.
 type memory struct {
-	kept  []crdb.Company
+	kept  []store.Company
 	calls int
 	fail  error
 }
 
-func (m *memory) CreateCompanies(_ context.Context, _ access.Actor, list []crdb.Company) ([]error, error) {
+func (m *memory) CreateCompanies(_ context.Context, _ access.Actor, list []store.Company) ([]error, error) {
 	m.calls++
 	if m.fail != nil {
 		return nil, m.fail
 	}
 	out := make([]error, len(list))
 	for i, c := range list {
-		there := slices.IndexFunc(m.kept, func(k crdb.Company) bool { return k.ID == c.ID })
+		there := slices.IndexFunc(m.kept, func(k store.Company) bool { return k.ID == c.ID })
 		switch {
 		case c.ID == "taken" || (there >= 0 && m.kept[there] != c):
 			out[i] = punch.Errorf(punch.Conflict, "exists with other values")
@@ -43,8 +43,8 @@ func (m *memory) CreateCompanies(_ context.Context, _ access.Actor, list []crdb.
 	return out, nil
 }
 
-func (m *memory) ListCompanies(_ context.Context, after string, limit int) (page []crdb.Company, _ error) {
-	sorted := slices.SortedFunc(slices.Values(m.kept), func(a, b crdb.Company) int { return strings.Compare(a.ID, b.ID) })
+func (m *memory) ListCompanies(_ context.Context, after string, limit int) (page []store.Company, _ error) {
+	sorted := slices.SortedFunc(slices.Values(m.kept), func(a, b store.Company) int { return strings.Compare(a.ID, b.ID) })
 	for _, c := range sorted {
 		if c.ID > after && len(page) < limit {
 			page = append(page, c)
@@ -170,7 +170,7 @@ func TestFilesOfSpreadsheets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			m := &memory{}
 			result := mustImport(t, m, file)
-			want := []crdb.Company{{ID: "acme", Name: "Acme & Söhne", HomeRegion: "us-east", TimeZone: "UTC"}, {ID: "b", Name: "B", HomeRegion: "eu-west", TimeZone: "Europe/Berlin"}}
+			want := []store.Company{{ID: "acme", Name: "Acme & Söhne", HomeRegion: "us-east", TimeZone: "UTC"}, {ID: "b", Name: "B", HomeRegion: "eu-west", TimeZone: "Europe/Berlin"}}
 			if !slices.Equal(m.kept, want) || result.Lines != 2 || result.Created != 2 {
 				t.Errorf("%s: kept %+v, refused %v; want %+v", &result, m.kept, result.Refused, want)
 			}
@@ -191,7 +191,7 @@ func TestUnreadableLinesAreRefused(t *testing.T) {
 }
 
 func TestNamesThatDifferInCaseAreAWarning(t *testing.T) {
-	m := &memory{kept: []crdb.Company{{ID: "old", Name: "Straße", HomeRegion: "us-east", TimeZone: "UTC"}}}
+	m := &memory{kept: []store.Company{{ID: "old", Name: "Straße", HomeRegion: "us-east", TimeZone: "UTC"}}}
 	result := mustImport(t, m, "company,name,home_region,time_zone\n"+
 		"acme,Acme,us-east,UTC\n"+
 		"ACME,Other,us-east,UTC\n"+ // an id

@@ -5,7 +5,7 @@ import (
 
 	"golang.org/x/text/cases"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // companyNames finds ids and names that differ only in case. People would take them for the same company, but the
@@ -38,7 +38,7 @@ func newNames() companyNames {
 func (n *companyNames) exists(id string) bool { return n.existing[id] }
 
 // add remembers a company and returns a warning for each other company whose id or name differs from it only in case.
-func (n *companyNames) add(c crdb.Company, line int) (warnings []string) {
+func (n *companyNames) add(c store.Company, line int) (warnings []string) {
 	if line == 0 {
 		n.existing[c.ID] = true
 	}

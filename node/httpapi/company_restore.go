@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -18,7 +18,7 @@ func (a *API) restore(c *call) (reply, error) {
 	if p := c.parameters(); p.err != nil {
 		return reply{}, p.err
 	}
-	var r crdb.Restore
+	var r store.Restore
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		r, err = a.store.Restore(c.ctx, home, c.caller.Company)
 		return err
@@ -26,12 +26,12 @@ func (a *API) restore(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	listed := min(len(r.Senders), crdb.MaxResenders)
+	listed := min(len(r.Senders), store.MaxResenders)
 	return c.answerDerived(struct {
-		From    string          `json:"lost_from,omitempty"`
-		Until   string          `json:"lost_until,omitempty"`
-		Senders []crdb.Resender `json:"senders"`
-		More    bool            `json:"more,omitzero"`
+		From    string           `json:"lost_from,omitempty"`
+		Until   string           `json:"lost_until,omitempty"`
+		Senders []store.Resender `json:"senders"`
+		More    bool             `json:"more,omitzero"`
 	}{timesheet.LocalTime(r.From, time.UTC), timesheet.LocalTime(r.Until, time.UTC), r.Senders[:listed], listed < len(r.Senders)}, 0)
 }
 
@@ -47,7 +47,7 @@ func (a *API) dueReview(c *call) (reply, error) {
 }
 
 func (a *API) confirmReview(c *call) (reply, error) {
-	var done crdb.RestoreReview
+	var done store.RestoreReview
 	if err := decodeObject(c.buf.Bytes(), &done); err != nil {
 		return reply{}, err
 	}

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -21,7 +21,7 @@ func TestReadsFromFollowersSayHowOldTheyAre(t *testing.T) {
 	const lag = 2 * time.Second
 	s := &shop{tb: t, id: "acme"}
 	ctx := sqlrelay.With(context.Background(), sqlrelay.Config{Cockroach: true, OldReads: lag})
-	server, err := testdb.Open(ctx, cluster.Postgres, []string{testHome}, crdb.Migrate)
+	server, err := testdb.Open(ctx, cluster.Postgres, []string{testHome}, store.Migrate)
 	s.must(err)
 	t.Cleanup(func() { s.must(server.Close(ctx)) })
 	migrated, err := server.Migrated(ctx, testHome)

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -23,14 +23,14 @@ type wireVisit struct {
 	Team    string           `json:"managed_team,omitempty"`
 	Company wireVisitCompany `json:"company"`
 	wireComplete
-	Latest    []attendance.Stamp   `json:"latest_punches"`
-	Requests  []crdb.VisitRequest  `json:"requests"`
-	Versions  crdb.Versions        `json:"versions"`
-	Days      []crdb.VisitDay      `json:"days"`
-	Plan      []crdb.PlannedDay    `json:"plan,omitzero"`
-	Workplace *crdb.VisitWorkplace `json:"workplace,omitzero"`
-	Regions   [][]string           `json:"regions,omitzero"`
-	Flexitime *crdb.VisitBalance   `json:"flexitime,omitzero"`
+	Latest    []attendance.Stamp    `json:"latest_punches"`
+	Requests  []store.VisitRequest  `json:"requests"`
+	Versions  store.Versions        `json:"versions"`
+	Days      []store.VisitDay      `json:"days"`
+	Plan      []store.PlannedDay    `json:"plan,omitzero"`
+	Workplace *store.VisitWorkplace `json:"workplace,omitzero"`
+	Regions   [][]string            `json:"regions,omitzero"`
+	Flexitime *store.VisitBalance   `json:"flexitime,omitzero"`
 }
 
 type wireVisitCompany struct {
@@ -46,7 +46,7 @@ type wireVisitCompany struct {
 // visit" in node/web/DESIGN.md.
 func (a *API) visit(c *call) (reply, error) {
 	p := c.parameters("have")
-	q := crdb.VisitQuery{
+	q := store.VisitQuery{
 		Company: c.caller.Company, Employee: c.caller.Employee, Now: c.at, Have: p.versions("have"),
 		Look: board.Look{Fresh: a.deps.Levels.Level() < region.CachedBoards},
 	}
@@ -54,8 +54,8 @@ func (a *API) visit(c *call) (reply, error) {
 		return reply{}, p.err
 	}
 
-	var v *crdb.Visit
-	var balance *crdb.VisitBalance
+	var v *store.Visit
+	var balance *store.VisitBalance
 	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
 		if v, err = a.store.Visit(c.ctx, home, q); err == nil && v.Flexitime {
 			balance, err = a.store.VisitBalance(c.ctx, home, q, v.Today)
@@ -93,13 +93,13 @@ func (a *API) visit(c *call) (reply, error) {
 }
 
 // versions parses a parameter that is a comma-separated list of name:version pairs.
-func (p *parameters) versions(name string) crdb.Versions {
+func (p *parameters) versions(name string) store.Versions {
 	list := p.values.Get(name)
 	if len(list) > maxHave {
 		p.fail(punch.InvalidField(name, "must have at most %d bytes", maxHave))
 		return nil
 	}
-	have := make(crdb.Versions, 1+strings.Count(list, ","))
+	have := make(store.Versions, 1+strings.Count(list, ","))
 	for item := range strings.SplitSeq(list, ",") {
 		part, version, _ := strings.Cut(item, ":")
 		have[part] = version

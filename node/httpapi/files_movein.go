@@ -3,11 +3,11 @@ package httpapi
 import (
 	"bytes"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/movein"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
@@ -16,7 +16,7 @@ func (a *API) movingIn(read movein.Method) handler {
 }
 
 func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
-	c.ctx = crdb.WithMemo(c.ctx)
+	c.ctx = store.WithMemo(c.ctx)
 	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order", "ask_values", "repeat_names")
 	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run") || p.flag("impact")}
 	in := &movein.Import{Store: a.store, Options: table.Options{

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -27,7 +27,7 @@ func (a *API) listImports(c *call) (reply, error) {
 	p := c.parameters("from", "to", "after")
 	from, hasFrom := p.date("from")
 	to, hasTo := p.date("to")
-	q := crdb.ImportQuery{Company: c.caller.Company, From: from, To: to, Limit: recordsPage, MaxIDs: recordsPageIDs}
+	q := store.ImportQuery{Company: c.caller.Company, From: from, To: to, Limit: recordsPage, MaxIDs: recordsPageIDs}
 	q.AfterImport, q.AfterEmployee, _ = strings.Cut(p.text("after"), ":")
 	if p.err != nil {
 		return reply{}, p.err

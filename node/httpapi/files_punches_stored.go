@@ -7,7 +7,6 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/people"
@@ -15,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -141,7 +141,7 @@ func (s storedFiles) badges(ctx context.Context, home string) (all []undo.Badge,
 	return nil, punch.Errorf(punch.TooLarge, "the company has more than %d badges; use punchclock punches import", maxCompared)
 }
 
-func (s storedFiles) importsPage(ctx context.Context, q crdb.ImportQuery) (list []*undo.Record, err error) {
+func (s storedFiles) importsPage(ctx context.Context, q store.ImportQuery) (list []*undo.Record, err error) {
 	err = s.atHome(ctx, func(home, _ string) (err error) {
 		list, err = s.api.store.Imports(ctx, home, q)
 		return err
@@ -151,7 +151,7 @@ func (s storedFiles) importsPage(ctx context.Context, q crdb.ImportQuery) (list 
 
 // Imports implements punchfile.Source.
 func (s storedFiles) Imports(ctx context.Context, from, to attendance.Date) (all []*undo.Record, _ error) {
-	q := crdb.ImportQuery{Company: s.call.caller.Company, From: from, To: to, Limit: recordsPage, Near: true, MaxIDs: maxComparedIDs}
+	q := store.ImportQuery{Company: s.call.caller.Company, From: from, To: to, Limit: recordsPage, Near: true, MaxIDs: maxComparedIDs}
 	for ids := 0; ids < maxComparedIDs; {
 		list, err := s.importsPage(ctx, q)
 		all = append(all, list...)

@@ -14,11 +14,11 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
@@ -137,7 +137,7 @@ func (p *parameters) partRows() int {
 
 // changeRoster answers POST /v1/roster/{kind}. It takes the same files as the import commands.
 func (a *API) changeRoster(c *call) (reply, error) {
-	c.ctx = crdb.WithMemo(c.ctx)
+	c.ctx = store.WithMemo(c.ctx)
 	kind, err := c.rosterKind()
 	if err != nil {
 		return reply{}, err

@@ -19,7 +19,6 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
@@ -28,6 +27,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -91,7 +91,7 @@ type Deps struct {
 	Recorder punch.Recorder
 	Reader   Reader
 	Imports  ImportLog
-	Store    *crdb.DB
+	Store    *store.DB
 	Homes    Homes
 	// Corrected is called for each stored correction and decision, so that the affected days are folded again soon.
 	Corrected func(home region.Name, company string, e *correction.Entry)
@@ -152,7 +152,7 @@ const (
 type API struct {
 	cfg     Config
 	deps    Deps
-	store   *crdb.DB
+	store   *store.DB
 	handler http.Handler
 	metrics *instruments
 	tracer  trace.Tracer

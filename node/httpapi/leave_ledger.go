@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -68,7 +68,7 @@ func (a *API) removeBalanceEntry(c *call) (reply, error) {
 func (a *API) listPayouts(c *call) (reply, error) {
 	p := c.parameters("from", "to", "team", "cursor", "limit")
 	limit := p.limit(maxTotalsPage)
-	q := crdb.PayoutQuery{Limit: limit + 1}
+	q := store.PayoutQuery{Limit: limit + 1}
 	q.AfterEmployee, q.AfterID = p.staffCursor()
 	from, hasFrom := p.date("from")
 	to, hasTo := p.date("to")

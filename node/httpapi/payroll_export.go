@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
@@ -74,7 +74,7 @@ func (a *API) exportPayroll(c *call) (reply, error) {
 		return reply{}, err
 	}
 	defer held.release()
-	c.ctx = crdb.WithMemo(c.ctx)
+	c.ctx = store.WithMemo(c.ctx)
 	if err := a.sendPayroll(c, &q); err != nil {
 		return reply{}, readError(err)
 	}
@@ -213,7 +213,7 @@ func (co *company) completenessOfRun(run *payroll.Export) (board.Completeness, *
 // eachPayout visits the payouts whose dates lie in an export.
 func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.Listed)) error {
 	span := board.Span{Scope: board.Scope{Company: export.Company}, From: export.From, To: export.To}
-	q := crdb.PayoutQuery{Span: span, Limit: payoutsPage}
+	q := store.PayoutQuery{Span: span, Limit: payoutsPage}
 	for {
 		var page []ledger.Listed
 		err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -97,7 +97,7 @@ func (a *API) people(c *call) (reply, error) {
 	var (
 		co    company
 		list  []roster.Person
-		facts crdb.KioskFacts
+		facts store.KioskFacts
 		age   time.Duration
 	)
 	err := a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {

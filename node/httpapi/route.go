@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // handler answers a request, or returns its refusal.
@@ -129,7 +129,7 @@ func (a *API) prepared(answer handler) handler {
 		if !reads {
 			c.session, _ = enrol.TokenDigest(bearer(c.r))
 		}
-		c.ctx = crdb.WithMemo(c.ctx)
+		c.ctx = store.WithMemo(c.ctx)
 		r, err := answer(c)
 		switch {
 		case err == nil:

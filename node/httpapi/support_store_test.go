@@ -16,7 +16,6 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
@@ -26,6 +25,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -41,7 +41,7 @@ var database struct {
 	err    error
 	server *testdb.Server
 	url    string
-	store  *crdb.DB
+	store  *store.DB
 	sql    *pgxpool.Pool
 }
 
@@ -68,7 +68,7 @@ func (m closingDatabase) Run() int {
 }
 
 func startDatabase(ctx context.Context) (err error) {
-	if database.server, err = testdb.Open(ctx, cluster.Postgres, []string{testHome}, crdb.Migrate); err != nil {
+	if database.server, err = testdb.Open(ctx, cluster.Postgres, []string{testHome}, store.Migrate); err != nil {
 		return err
 	}
 	migrated, err := database.server.Migrated(ctx, testHome)
@@ -85,9 +85,9 @@ func startDatabase(ctx context.Context) (err error) {
 	return database.store.CheckSchema(ctx)
 }
 
-func openStore(ctx context.Context, url string) (*crdb.DB, error) {
-	cfg := crdb.Config{URL: url, ConnectionsPerHome: 2, ReadConnections: 4, MoveConnections: 2, ConnectTimeout: time.Minute, AttemptTimeout: time.Minute}
-	return crdb.Open(ctx, cfg, crdb.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
+func openStore(ctx context.Context, url string) (*store.DB, error) {
+	cfg := store.Config{URL: url, ConnectionsPerHome: 2, ReadConnections: 4, MoveConnections: 2, ConnectTimeout: time.Minute, AttemptTimeout: time.Minute}
+	return store.Open(ctx, cfg, store.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 }
 
 // shop is a company in Berlin that belongs to one test. It also stands in for the node's directory and folder, so its days change
@@ -95,7 +95,7 @@ func openStore(ctx context.Context, url string) (*crdb.DB, error) {
 type shop struct {
 	tb    testing.TB
 	id    string
-	store *crdb.DB
+	store *store.DB
 	// fail, if it is set, is called before each read or write at the company's home.
 	fail func() error
 
@@ -116,7 +116,7 @@ func newShop(tb testing.TB) *shop {
 
 func (s *shop) create() {
 	s.tb.Helper()
-	outcomes, err := s.store.CreateCompanies(s.tb.Context(), access.Operator("test"), []crdb.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
+	outcomes, err := s.store.CreateCompanies(s.tb.Context(), access.Operator("test"), []store.Company{{ID: s.id, Name: "Shop", HomeRegion: testHome, TimeZone: "Europe/Berlin"}})
 	s.must(err)
 	s.must(outcomes[0])
 }
@@ -251,7 +251,7 @@ func (s *shop) hear(contact board.Contact) {
 func (s *shop) fold(from, to attendance.Date) {
 	s.tb.Helper()
 	rebuild := fold.Rebuild{Home: testHome, Company: s.id, From: from, To: to, Chunk: 10, Clock: func() time.Time { return now }}
-	_, err := rebuild.Run(s.tb.Context(), crdb.Present{DB: s.store})
+	_, err := rebuild.Run(s.tb.Context(), store.Present{DB: s.store})
 	s.must(err)
 }
 

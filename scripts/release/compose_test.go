@@ -65,7 +65,7 @@ func TestComposeFromTheFirstStartToARestore(t *testing.T) {
 	h.do(`! docker compose exec node psql -U root punchclock -c 'SELECT 1'`)
 
 	// A newer source with a further migration replaces the published image.
-	h.do(`rm .env; cd node/crdb/schema; next=$(printf %05d $((10#$(ls postgres | tail -n 1 | cut -c 1-5) + 1)))
+	h.do(`rm .env; cd node/internal/store/schema; next=$(printf %05d $((10#$(ls postgres | tail -n 1 | cut -c 1-5) + 1)))
 		for engine in */; do printf -- '-- +goose Up\nSELECT 1;\n' >$engine${next}_test.sql; done`)
 	schema := h.query(`SELECT max(version_id) + 1 FROM goose_db_version`)
 	log := h.do(strings.Replace(blocks(t, page, "Upgrade", 1)[0], "git pull", "", 1) + "\ndocker compose logs")

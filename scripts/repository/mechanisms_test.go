@@ -51,7 +51,7 @@ func TestSleepingAndRecoveringAreWrittenOnce(t *testing.T) {
 // startOwnGoroutines are the files behind the API that may start goroutines without a routine.Group, because those goroutines
 // work for the node and not for a request.
 var startOwnGoroutines = []string{
-	"node/crdb/punch_warm.go",
+	"node/internal/store/punch_warm.go",
 	"node/internal/access/leavers/watch.go",
 	"node/internal/access/signin/service.go",
 	"node/internal/firstrun/trial.go",
@@ -66,7 +66,7 @@ var startOwnGoroutines = []string{
 func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if !matches([]string{"node/httpapi", "node/crdb", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
+		if !matches([]string{"node/httpapi", "node/internal/store", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
@@ -103,7 +103,7 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 // companies returns the companies that are left to check, and the employee of the first one after whom to begin.
-func (c *checkCommand) companies(ctx context.Context, db *crdb.DB) (companies []string, after string, _ error) {
+func (c *checkCommand) companies(ctx context.Context, db *store.DB) (companies []string, after string, _ error) {
 	companies = c.Company
 	if c.All {
 		var err error
@@ -123,7 +123,7 @@ func (c *checkCommand) companies(ctx context.Context, db *crdb.DB) (companies []
 }
 
 // checkCompany compares one company's days, figures and seals, and prints what it finds after each chunk of employees.
-func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild fold.Rebuild) error {
+func (c *checkCommand) checkCompany(ctx context.Context, db *store.DB, rebuild fold.Rebuild) error {
 	company := rebuild.Company
 	c.reach(company, rebuild.After)
 	report, err := db.States(ctx, company)
@@ -150,7 +150,7 @@ func (c *checkCommand) checkCompany(ctx context.Context, db *crdb.DB, rebuild fo
 		}
 	}
 
-	compared := fold.Comparison{Store: crdb.Present{DB: db}}
+	compared := fold.Comparison{Store: store.Present{DB: db}}
 	rebuild.Progress = func(p fold.Progress) {
 		c.report.addDays(compared.Days, compared.Differences)
 		compared.Days = 0

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -104,7 +104,7 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 				fmt.Fprintf(os.Stderr, "%d employees, %d days changed, %d adjustments\n", p.Employees, p.Days, p.Adjustments)
 			}
 		},
-	}.Run(ctx, crdb.Present{DB: db})
+	}.Run(ctx, store.Present{DB: db})
 	if err != nil {
 		again := ""
 		if done.After != "" {
@@ -126,7 +126,7 @@ const longestPause = 5 * time.Second
 
 // giveWay throttles a rebuild by pausing for as long as the last transaction took, up to longestPause. It then keeps
 // waiting for as long as an operator has degraded the region to a level that stops background work.
-func giveWay(ctx context.Context, db *crdb.DB, home region.Name, took time.Duration) error {
+func giveWay(ctx context.Context, db *store.DB, home region.Name, took time.Duration) error {
 	pause := min(took, longestPause)
 	for {
 		if !routine.Sleep(ctx, pause) {

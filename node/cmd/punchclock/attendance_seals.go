@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
@@ -73,7 +73,7 @@ func (c *sealChecks) readWitness(name string) (seal.Checkpoint, error) {
 	return c.keys.Open(h.Checkpoint)
 }
 
-func (c *sealChecks) checkSeals(ctx context.Context, db *crdb.DB, check sealing.Check) error {
+func (c *sealChecks) checkSeals(ctx context.Context, db *store.DB, check sealing.Check) error {
 	check.Store = db
 	check.Keys = c.keys
 	check.Now = time.Now()

@@ -12,8 +12,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
@@ -104,14 +104,14 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 	if err != nil {
 		return err
 	}
-	migrated, err := crdb.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler))
+	migrated, err := store.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler))
 	switch {
 	case err != nil:
 		return err
 	case migrated.Newer:
 		return errors.New("a newer release made this backup: install that release")
 	case migrated.Restored == "":
-		return fmt.Errorf("the restore was not noted: --database-url needs an administrator other than %s", crdb.MigratorRole)
+		return fmt.Errorf("the restore was not noted: --database-url needs an administrator other than %s", store.MigratorRole)
 	}
 
 	ctx, db, done, err := c.begin(ctx)

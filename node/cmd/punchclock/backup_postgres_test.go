@@ -16,9 +16,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -47,7 +47,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = db.Stop(context.Background()) }) // the test has passed or failed
 	live := db.URL("us-east")
-	if _, err := crdb.Migrate(ctx, live, []string{"shop"}, slog.New(slog.DiscardHandler)); err != nil {
+	if _, err := store.Migrate(ctx, live, []string{"shop"}, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 	run(ctx, []string{"company", "create", "shop", "--name=Shop", "--home-region=shop", "--time-zone=UTC", "--database-url=" + live})
@@ -240,7 +240,7 @@ func restoreOneMachine(t *testing.T, db *cluster.Database, backup, key string) {
 	holds(filepath.Join(folder, "mail/password"), "secret\n")
 	holds(filepath.Join(folder, "punchclock-backup"), "BACKUP_COPY=/mnt/nas\n")
 	const digest = `SELECT count(*) || ' ' || md5(string_agg(p::text, '' ORDER BY punch_id)) FROM punches AS p`
-	node := db.URLAs(crdb.NodeRole, "restored", "us-east")
+	node := db.URLAs(store.NodeRole, "restored", "us-east")
 	if got, want := mustQuery(t, node, digest), mustQuery(t, db.URL("us-east"), digest); got != want {
 		t.Errorf("a node reads the punches %s, want %s", got, want)
 	}
@@ -301,9 +301,9 @@ func TestTheBackupFindsThePrimary(t *testing.T) {
 			t.Fatalf("%s: %v: %s", command, err, text)
 		}
 	}
-	migrate := func(database string) crdb.Migrations {
+	migrate := func(database string) store.Migrations {
 		t.Helper()
-		done, err := crdb.Migrate(t.Context(), "postgres://shop@"+primary.Addr+"/"+database+"?sslmode=disable", []string{"shop"}, slog.New(slog.DiscardHandler))
+		done, err := store.Migrate(t.Context(), "postgres://shop@"+primary.Addr+"/"+database+"?sslmode=disable", []string{"shop"}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}

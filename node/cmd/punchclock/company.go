@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/companies"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
@@ -55,7 +55,7 @@ func (c *createCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company := crdb.Company{ID: c.ID, Name: c.Name, HomeRegion: c.HomeRegion, TimeZone: c.TimeZone}
+	company := store.Company{ID: c.ID, Name: c.Name, HomeRegion: c.HomeRegion, TimeZone: c.TimeZone}
 	if err := firstrun.CreateCompany(ctx, db, c.actor(), company); err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func printStates(out io.Writer, report *state.Report) {
 }
 
 // companiesWithData returns the ids of all companies that have not been erased, in their order.
-func companiesWithData(ctx context.Context, db *crdb.DB) (ids []string, _ error) {
+func companiesWithData(ctx context.Context, db *store.DB) (ids []string, _ error) {
 	const page = 1000 // little memory, and few round trips
 	for after := ""; ; {
 		list, err := db.ListCompanies(ctx, after, page)

@@ -8,8 +8,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // closeCommand is `punchclock company close`.
@@ -75,8 +75,8 @@ type eraseCompanyCommand struct {
 
 // Run implements the command.
 func (c *eraseCompanyCommand) Run(ctx context.Context, out io.Writer) error {
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
-		deleted := crdb.Rows{}
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
+		deleted := store.Rows{}
 		next := time.Now().Add(progressEvery)
 		err := db.EraseCompany(ctx, c.actor(), c.ID, func(table string, rows int) {
 			deleted[table] += rows

@@ -7,9 +7,9 @@ import (
 	"io"
 	"os"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/takeout"
 )
 
@@ -47,7 +47,7 @@ func (c *exportCompanyCommand) Run(ctx context.Context, out io.Writer) (err erro
 }
 
 func (c *exportCompanyCommand) write(ctx context.Context, w io.Writer, keys *seal.Keys) (manifest *takeout.Manifest, err error) {
-	err = c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	err = c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		if _, err := db.Switches(ctx); err != nil { // Switches also loads the value that ResendSince returns
 			return err
 		}

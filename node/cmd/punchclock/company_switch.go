@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -66,7 +66,7 @@ func (c *suspendCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	company, err := db.Suspend(ctx, c.actor(), c.ID, crdb.Suspension{Until: c.Until, Reason: c.Reason})
+	company, err := db.Suspend(ctx, c.actor(), c.ID, store.Suspension{Until: c.Until, Reason: c.Reason})
 	if err != nil {
 		return err
 	}
@@ -124,13 +124,13 @@ func parseRate(s string) (int, error) {
 	}
 	rate, err := strconv.Atoi(s)
 	if err != nil || rate < 1 {
-		return 0, punch.InvalidField("rate", "must be 1 to %d punches a second, or none, is %q", crdb.MaxRateLimit, s)
+		return 0, punch.InvalidField("rate", "must be 1 to %d punches a second, or none, is %q", store.MaxRateLimit, s)
 	}
 	return rate, nil
 }
 
 // printSwitched prints the company's new state, and when the nodes apply it.
-func printSwitched(out io.Writer, c *crdb.Company, now string) error {
+func printSwitched(out io.Writer, c *store.Company, now string) error {
 	when := fmt.Sprintf("all nodes obey since epoch %d", c.Epoch)
 	if c.MovingFrom != "" {
 		when = "the company is moving, so nodes obey after their next read of the company, within a minute"
@@ -139,7 +139,7 @@ func printSwitched(out io.Writer, c *crdb.Company, now string) error {
 	return err
 }
 
-func untilOrResumed(c *crdb.Company) string {
+func untilOrResumed(c *store.Company) string {
 	if c.SuspendedUntil == nil {
 		return "until it is resumed"
 	}
@@ -147,7 +147,7 @@ func untilOrResumed(c *crdb.Company) string {
 }
 
 // suspension returns the text of a company's SUSPENDED column.
-func suspension(c *crdb.Company) string {
+func suspension(c *store.Company) string {
 	switch {
 	case !c.SuspendedAt(time.Now()):
 		return "no"
@@ -161,14 +161,14 @@ func suspension(c *crdb.Company) string {
 }
 
 // limit returns the text of a company's LIMIT column.
-func limit(c *crdb.Company) string {
+func limit(c *store.Company) string {
 	if c.RateLimit == 0 {
 		return "none"
 	}
 	return fmt.Sprintf("%d/s", c.RateLimit)
 }
 
-func printSwitches(out io.Writer, c *crdb.Company) {
+func printSwitches(out io.Writer, c *store.Company) {
 	suspended := suspension(c)
 	if c.Suspended && suspended == "no" {
 		suspended = "no, the suspension has ended"
@@ -239,14 +239,14 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 	return nil
 }
 
-// stopWaiting retires crdb.RestoreSource in every company, so that totals no longer wait for devices to resend.
-func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *crdb.DB) error {
+// stopWaiting retires store.RestoreSource in every company, so that totals no longer wait for devices to resend.
+func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *store.DB) error {
 	companies, err := companiesWithData(ctx, db)
 	if err != nil {
 		return err
 	}
 	for _, company := range companies {
-		if err := db.RetireSource(ctx, by, company, crdb.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
+		if err := db.RetireSource(ctx, by, company, store.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
 			return fmt.Errorf("company %s: %w; run the command again", company, err)
 		}
 	}
@@ -255,7 +255,7 @@ func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *crdb.D
 }
 
 // resendSince returns since when devices are asked to resend, or the zero time.
-func resendSince(ctx context.Context, db *crdb.DB) (time.Time, error) {
+func resendSince(ctx context.Context, db *store.DB) (time.Time, error) {
 	if _, err := db.Switches(ctx); err != nil || db.ResendSince() == "" {
 		return time.Time{}, err
 	}

@@ -15,9 +15,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/web"
 	"github.com/punchclock/punchclock/region"
 )
@@ -59,7 +59,7 @@ func (c *consoleCommand) Run(ctx context.Context, out io.Writer) error {
 	handler, err := adminapi.NewProxy(adminapi.ProxyDeps{
 		Secret: secret, Node: node, Pages: pages,
 		Suspend: func(ctx context.Context, id string) error {
-			_, err := db.Suspend(ctx, c.actor(), id, crdb.Suspension{})
+			_, err := db.Suspend(ctx, c.actor(), id, store.Suspension{})
 			return err
 		},
 		Resume: func(ctx context.Context, id string) error {
@@ -98,7 +98,7 @@ func serveUntilDone(ctx context.Context, listener net.Listener, server *http.Ser
 // moves runs the company moves that a console has started. They outlive their HTTP requests, because a large company
 // takes minutes.
 type moves struct {
-	db      *crdb.DB
+	db      *store.DB
 	mover   *rehome.Mover
 	log     *slog.Logger
 	running errgroup.Group

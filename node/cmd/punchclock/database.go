@@ -11,8 +11,8 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 )
 
@@ -39,7 +39,7 @@ func (d *database) url() (string, error) {
 }
 
 // begin opens the database and applies commandTimeout to the context. If it succeeds, the caller must call done.
-func (d *database) begin(ctx context.Context) (_ context.Context, db *crdb.DB, done func(), err error) {
+func (d *database) begin(ctx context.Context) (_ context.Context, db *store.DB, done func(), err error) {
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	if db, err = d.open(ctx, 0); err != nil {
 		cancel()
@@ -53,17 +53,17 @@ func (d *database) begin(ctx context.Context) (_ context.Context, db *crdb.DB, d
 
 // open opens the database and checks its schema. moves is the number of connections for background work, such as the
 // number of companies that move at the same time.
-func (d *database) open(ctx context.Context, moves int) (*crdb.DB, error) {
+func (d *database) open(ctx context.Context, moves int) (*store.DB, error) {
 	url, err := d.url()
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	db, err := crdb.Open(ctx, crdb.Config{
+	db, err := store.Open(ctx, store.Config{
 		URL: url, ConnectionsPerHome: 1, ReadConnections: d.ReadConnections, MoveConnections: moves,
 		ConnectTimeout: d.ConnectTimeout, AttemptTimeout: time.Minute, // a write to a global table may wait that long
-	}, crdb.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: trace.SpanFromContext(ctx).TracerProvider()})
+	}, store.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: trace.SpanFromContext(ctx).TracerProvider()})
 	if err != nil {
 		return nil, err
 	}
@@ -88,9 +88,9 @@ func (c *migrateCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	migrate := crdb.Migrate
+	migrate := store.Migrate
 	if c.BesideOtherTables {
-		migrate = crdb.MigrateBeside
+		migrate = store.MigrateBeside
 	}
 	done, err := migrate(ctx, url, c.Regions, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -120,6 +120,6 @@ func printTakenOver(out io.Writer, tables []string) {
 		return
 	}
 	fmt.Fprintf(out, "warning: an earlier release gave these tables of another application to %s, and revoked the privileges of PUBLIC: %q\n",
-		crdb.MigratorRole, tables)
+		store.MigratorRole, tables)
 	fmt.Fprintln(out, "give each back with ALTER TABLE … OWNER TO …, and grant its privileges again; this release leaves them alone")
 }

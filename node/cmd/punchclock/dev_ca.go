@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // devCACommand is `punchclock dev-ca`.
@@ -25,7 +25,7 @@ func (c *devCACommand) Run(out io.Writer) error {
 	dir := certs.Dir(c.Dir)
 	err := dir.Make(certs.Dev{
 		Deployment: c.Deployment, Regions: c.Regions, Hosts: c.Hosts, DatabaseHosts: c.DatabaseHosts, Life: c.TTL,
-		DatabaseUsers: []string{"root", "postgres", crdb.NodeRole, crdb.OperatorRole, crdb.MigratorRole},
+		DatabaseUsers: []string{"root", "postgres", store.NodeRole, store.OperatorRole, store.MigratorRole},
 	})
 	if err != nil {
 		return err

@@ -7,8 +7,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/status"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/store/statements"
 )
@@ -31,7 +31,7 @@ func (d *database) examineStatements(ctx context.Context) (found []status.Findin
 	case len(found) > 0:
 		summary.Wrong = fmt.Sprintf("%d of %d failed: do not run this release on this database", len(found), len(results))
 	case skipped > 0:
-		summary.Note = fmt.Sprintf("%d planned; %d of operators' commands need the account %s", len(results)-skipped, skipped, crdb.MigratorRole)
+		summary.Note = fmt.Sprintf("%d planned; %d of operators' commands need the account %s", len(results)-skipped, skipped, store.MigratorRole)
 	default:
 		summary.Note = fmt.Sprintf("all %d planned", len(results))
 	}
@@ -57,7 +57,7 @@ func (d *database) explainStatements(ctx context.Context) ([]statements.Result, 
 		return nil, err
 	}
 	cc.ConnectTimeout = connectTimeout
-	if db.Engine == crdb.PostgreSQL {
+	if db.Engine == store.PostgreSQL {
 		if cc, err = dbconn.Primary(ctx, cc, slog.New(slog.DiscardHandler)); err != nil {
 			return nil, err
 		}
@@ -67,5 +67,5 @@ func (d *database) explainStatements(ctx context.Context) ([]statements.Result, 
 		return nil, err
 	}
 	defer conn.Close(ctx) //nolint:errcheck // nothing was written
-	return statements.Explain(ctx, conn, db.Engine == crdb.CockroachDB, regions)
+	return statements.Explain(ctx, conn, db.Engine == store.CockroachDB, regions)
 }

@@ -9,9 +9,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
 
@@ -46,7 +46,7 @@ func (c *listAPIKeysCommand) Run(ctx context.Context, out io.Writer) error {
 	return w.Flush()
 }
 
-func apiKeysOf(ctx context.Context, db *crdb.DB, id string) ([]credential.Listed, error) {
+func apiKeysOf(ctx context.Context, db *store.DB, id string) ([]credential.Listed, error) {
 	company, err := db.Company(ctx, id)
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func apiKeysOf(ctx context.Context, db *crdb.DB, id string) ([]credential.Listed
 }
 
 // endKeys ends the API keys that a subject such as key:HR names by their name or by their id, and returns their number.
-func (c *revoking) endKeys(ctx context.Context, db *crdb.DB, out io.Writer, subject string) (ended int, err error) {
+func (c *revoking) endKeys(ctx context.Context, db *store.DB, out io.Writer, subject string) (ended int, err error) {
 	name, isKey := strings.CutPrefix(subject, apikey.SubjectPrefix)
 	if !isKey {
 		return 0, nil

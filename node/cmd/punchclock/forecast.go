@@ -10,8 +10,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // forecastCommand is `punchclock forecast`.
@@ -70,7 +70,7 @@ type gap struct {
 	Why    string `json:"why"`
 }
 
-func (c *forecastCommand) forecast(ctx context.Context, db *crdb.DB, regions []string, now time.Time, out io.Writer) error {
+func (c *forecastCommand) forecast(ctx context.Context, db *store.DB, regions []string, now time.Time, out io.Writer) error {
 	cfg := forecast.DefaultConfig()
 	cfg.From = now
 	cfg.NodeRate = c.NodeRate
@@ -113,7 +113,7 @@ func (c *forecastCommand) forecast(ctx context.Context, db *crdb.DB, regions []s
 
 // lastWeek reads the punches of the last seven UTC days. It starts with the newest day, so that the oldest days are the
 // ones missing if --max-punches is reached.
-func (c *forecastCommand) lastWeek(ctx context.Context, db *crdb.DB, regions []string, now time.Time) (counts []forecast.Count, gaps []gap, err error) {
+func (c *forecastCommand) lastWeek(ctx context.Context, db *store.DB, regions []string, now time.Time) (counts []forecast.Count, gaps []gap, err error) {
 	left := c.MaxPunches
 	gaps = []gap{}
 	today := now.UTC().Truncate(24 * time.Hour)
@@ -121,7 +121,7 @@ func (c *forecastCommand) lastWeek(ctx context.Context, db *crdb.DB, regions []s
 		day := today.AddDate(0, 0, -ago)
 		for _, home := range regions {
 			missing := gap{Region: home, Day: day.Format("Mon 2006-01-02")}
-			var list []crdb.Arrival
+			var list []store.Arrival
 			complete := false
 			if left > 0 {
 				if list, complete, err = db.Arrivals(ctx, home, day, left); err != nil {
@@ -177,8 +177,8 @@ func printForecast(out io.Writer, f *forecast.Forecast) error {
 
 // split splits the CockroachDB ranges, for today and tomorrow, of the companies whose busiest minute a week earlier
 // needed more than one range.
-func (c *forecastCommand) split(ctx context.Context, db *crdb.DB, regions []string, now time.Time, out io.Writer) error {
-	if db.Engine != crdb.CockroachDB {
+func (c *forecastCommand) split(ctx context.Context, db *store.DB, regions []string, now time.Time, out io.Writer) error {
+	if db.Engine != store.CockroachDB {
 		_, err := fmt.Fprintf(out, "%s has no ranges: nothing to split\n", db.Engine)
 		return err
 	}

@@ -15,12 +15,12 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -115,7 +115,7 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 
 // withRestDays returns the days as they are to be stored. A stored date changes its kind only if a flag asks for that, and only
 // from that flag's first date on, because the change can take back pay.
-func (c *holidayCountry) withRestDays(ctx context.Context, db *crdb.DB, calendar string, days []holidays.Day) ([]holidays.Day, error) {
+func (c *holidayCountry) withRestDays(ctx context.Context, db *store.DB, calendar string, days []holidays.Day) ([]holidays.Day, error) {
 	from, err := c.restDaysFrom(ctx, db)
 	if err != nil {
 		return nil, err
@@ -152,7 +152,7 @@ func (c *holidayCountry) withRestDays(ctx context.Context, db *crdb.DB, calendar
 }
 
 // restDaysFrom returns the first stored date that may change its kind. By default --rest-days spares closed periods.
-func (c *holidayCountry) restDaysFrom(ctx context.Context, db *crdb.DB) (attendance.Date, error) {
+func (c *holidayCountry) restDaysFrom(ctx context.Context, db *store.DB) (attendance.Date, error) {
 	switch {
 	case c.From != "" && c.RestDays == nil:
 		return 0, errors.New("--from needs --rest-days or --no-rest-days")

@@ -6,9 +6,9 @@ import (
 	"io"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // previewPatience is how long a dry run compares days. It allows for a database in another region.
@@ -16,7 +16,7 @@ const previewPatience = 2 * time.Minute
 
 // previewOf collects what the dry run of an import would store, and returns a function that prints the effect of all that.
 // For a change that is no dry run, the function prints nothing.
-func previewOf(ctx context.Context, db *crdb.DB, in rosterfile.Import) func(io.Writer) error {
+func previewOf(ctx context.Context, db *store.DB, in rosterfile.Import) func(io.Writer) error {
 	how := in.Change
 	if !how.DryRun {
 		return func(io.Writer) error { return nil }

@@ -14,11 +14,11 @@ import (
 	"github.com/alecthomas/kong"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -209,7 +209,7 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
 	machineZone := firstrun.Zone()
-	company := crdb.Company{ID: c.Company, Name: c.Company, HomeRegion: cfg.Region, TimeZone: cmp.Or(c.TimeZone, machineZone)}
+	company := store.Company{ID: c.Company, Name: c.Company, HomeRegion: cfg.Region, TimeZone: cmp.Or(c.TimeZone, machineZone)}
 	d := database{DB: cfg.DB, Insecure: cfg.Insecure}
 	url, err := d.url()
 	if err = errors.Join(err, company.Validate([]string{cfg.Region})); err != nil {

@@ -11,9 +11,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -96,7 +96,7 @@ func (c *createLinkCommand) checkRoster(ctx context.Context) {
 }
 
 // warnOfUnknown names the employees who are not in the roster. A company without a roster gets no warning.
-func warnOfUnknown(ctx context.Context, db *crdb.DB, company string, employees []string) {
+func warnOfUnknown(ctx context.Context, db *store.DB, company string, employees []string) {
 	known, err := db.RosterNames(ctx, company, roster.Employees)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "warning: the names were not checked against the roster:", err)

@@ -16,9 +16,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -49,7 +49,7 @@ func TestScripts(t *testing.T) {
 			ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 			defer cancel()
 			regions := []string{"us-east", "eu-west", "ap-south"}
-			server, err := testdb.Open(ctx, e.Name, regions, crdb.Migrate)
+			server, err := testdb.Open(ctx, e.Name, regions, store.Migrate)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -81,7 +81,7 @@ func TestScripts(t *testing.T) {
 					env.Setenv(tempo.Variable, "1")
 					env.Setenv("DB", db.URL(regions[0]))
 					for variable, role := range map[string]string{
-						"DB_NODE": crdb.NodeRole, "DB_OPERATOR": crdb.OperatorRole, "DB_MIGRATOR": crdb.MigratorRole,
+						"DB_NODE": store.NodeRole, "DB_OPERATOR": store.OperatorRole, "DB_MIGRATOR": store.MigratorRole,
 					} {
 						env.Setenv(variable, db.URLAs(role, db.Name, regions[0]))
 					}
@@ -99,7 +99,7 @@ func TestScripts(t *testing.T) {
 						if err != nil {
 							return err
 						}
-						env.Setenv("DURABLE_DB_NODE", own.URLAs(crdb.NodeRole, own.Name, regions[0]))
+						env.Setenv("DURABLE_DB_NODE", own.URLAs(store.NodeRole, own.Name, regions[0]))
 					}
 					// CockroachDB needs a second of processor time to make a database, and few scripts need one.
 					if !strings.Contains(script, "$NEW_DB") {
@@ -109,7 +109,7 @@ func TestScripts(t *testing.T) {
 					defer cancel()
 					empty, err := server.Empty(ctx)
 					env.Setenv("NEW_DB", empty.URL(regions[0]))
-					env.Setenv("NEW_DB_OPERATOR", empty.URLAs(crdb.OperatorRole, empty.Name, regions[0]))
+					env.Setenv("NEW_DB_OPERATOR", empty.URLAs(store.OperatorRole, empty.Name, regions[0]))
 					return err
 				},
 				Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
@@ -129,7 +129,7 @@ func startDurable(t *testing.T, regions []string) (*cluster.Database, error) {
 		return nil, err
 	}
 	t.Cleanup(func() { _ = db.Stop(context.Background()) }) // the scripts have passed or failed
-	_, err = crdb.Migrate(t.Context(), db.URL(regions[0]), regions, slog.New(slog.DiscardHandler))
+	_, err = store.Migrate(t.Context(), db.URL(regions[0]), regions, slog.New(slog.DiscardHandler))
 	return db, err
 }
 

@@ -6,10 +6,10 @@ import (
 	"io"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/imports/movein"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // rotaCommand is `punchclock rota`.
@@ -73,7 +73,7 @@ func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendanc
 		return result, err
 	}
 	err = c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, begun rosterfile.Import) (_ rosterfile.Result, err error) {
-		in := &movein.Import{Roster: begun, Store: begun.Store.(*crdb.DB), Options: options, Date: date}
+		in := &movein.Import{Roster: begun, Store: begun.Store.(*store.DB), Options: options, Date: date}
 		result, err = read(in, ctx, c.File)
 		return result.Result, err
 	})

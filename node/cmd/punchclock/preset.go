@@ -9,11 +9,11 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // presetCommand is `punchclock preset`.
@@ -75,7 +75,7 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 		if c.From != nil {
 			from = *c.From
 		}
-		if err := warnOfOwnRules(ctx, in.Store.(*crdb.DB), c.Company); err != nil {
+		if err := warnOfOwnRules(ctx, in.Store.(*store.DB), c.Company); err != nil {
 			return rosterfile.Result{}, err
 		}
 		if len(preset.CalendarTiers) > 0 && !c.RatesByCalendar && !versions[len(versions)-1].RatesByCalendar {
@@ -89,7 +89,7 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 			s.RatesByCalendar = s.RatesByCalendar || c.RatesByCalendar
 			*s = preset.Apply(*s)
 		}
-		in.Store = settingsEdit{in.Store.(*crdb.DB), edit}
+		in.Store = settingsEdit{in.Store.(*store.DB), edit}
 		changed := settings.EditFrom(versions, from, edit)
 		if len(changed) == 0 {
 			fmt.Fprintf(out, "the settings from %s already follow this preset\n", from)
@@ -104,7 +104,7 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 
 // warnOfOwnRules warns of each schedule that has its own break or overtime rules, which take precedence over the
 // preset's.
-func warnOfOwnRules(ctx context.Context, db *crdb.DB, company string) error {
+func warnOfOwnRules(ctx context.Context, db *store.DB, company string) error {
 	home, err := db.Home(ctx, company)
 	if err != nil {
 		return err

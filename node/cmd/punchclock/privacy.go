@@ -15,7 +15,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -28,7 +28,7 @@ type privacy struct{ acting }
 const eraseTimeout = 24 * time.Hour
 
 // run opens the database for background work.
-func (c *privacy) run(ctx context.Context, do func(context.Context, *crdb.DB) error) error {
+func (c *privacy) run(ctx context.Context, do func(context.Context, *store.DB) error) error {
 	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
 	defer cancel()
 	db, err := c.open(ctx, 1)
@@ -53,8 +53,8 @@ type employeeExport struct {
 
 // Run implements the command.
 func (c *employeeExport) Run(ctx context.Context, out io.Writer) error {
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
-		rows := crdb.Rows{}
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
+		rows := store.Rows{}
 		if err := db.ExportEmployee(ctx, c.actor(), c.Company, c.Employee, func(table string, row jsontext.Value) error {
 			rows[table]++
 			_, err := fmt.Fprintf(out, "{\"table\":%q,\"row\":%s}\n", table, usertext.EscapeJSON(row))
@@ -81,7 +81,7 @@ type employeeErase struct {
 
 // Run implements the command.
 func (c *employeeErase) Run(ctx context.Context, out io.Writer) error {
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		done, err := db.EraseEmployee(ctx, c.actor(), c.Company, c.Employee, c.Reason)
 		if err != nil {
 			return fmt.Errorf("%w; an erasure that has begun goes on when the command runs again", err)
@@ -92,7 +92,7 @@ func (c *employeeErase) Run(ctx context.Context, out io.Writer) error {
 }
 
 // counted lists the number of rows in each table, leaving out tables with none.
-func counted(rows crdb.Rows) string {
+func counted(rows store.Rows) string {
 	var list []string
 	for _, table := range slices.Sorted(maps.Keys(rows)) {
 		if rows[table] > 0 {
@@ -124,9 +124,9 @@ func (c *retentionSet) Run(ctx context.Context, out io.Writer) error {
 	if c.Months == "forever" {
 		months = 0
 	} else if err != nil || months == 0 {
-		return punch.InvalidField("months", "must be %d to %d, or forever, is %q", crdb.MinRetention, crdb.MaxRetention, c.Months)
+		return punch.InvalidField("months", "must be %d to %d, or forever, is %q", store.MinRetention, store.MaxRetention, c.Months)
 	}
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		if err := db.SetRetention(ctx, c.actor(), c.Company, months); err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ type retentionApply struct {
 
 // Run implements the command.
 func (c *retentionApply) Run(ctx context.Context, out io.Writer) error {
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		companies := []string{c.Company}
 		var errs []error
 		if c.Company == "" {

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/punchfile/rezone"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/region"
 )
@@ -78,7 +78,7 @@ func (c *rezoneCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 // rezone lists one employee's misplaced punches, moves them if that is asked for, and returns their number.
-func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *crdb.DB, home region.Name, span fold.Span) (int, error) {
+func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *store.DB, home region.Name, span fold.Span) (int, error) {
 	sheet, err := db.Sheet(ctx, home, c.Company, span)
 	if err != nil || len(sheet.Rows) == 0 {
 		return 0, err

@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 type addRegionCommand struct {
@@ -164,7 +164,7 @@ func yesNo(b bool) string {
 	return "no"
 }
 
-func evacuated(u crdb.RegionUse) string {
+func evacuated(u store.RegionUse) string {
 	until := ""
 	if u.Until != nil {
 		until = " until " + u.Until.Format(time.RFC3339)

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // revoking holds what `link revoke` and `enrol revoke` share. Both commands end all of a person's links, codes and
@@ -79,7 +79,7 @@ func (c *revoking) endSessions(ctx context.Context, out io.Writer, role string, 
 	return nil
 }
 
-func (c *revoking) endOrListEnrolled(ctx context.Context, db *crdb.DB, out io.Writer, manager string) (ended int, err error) {
+func (c *revoking) endOrListEnrolled(ctx context.Context, db *store.DB, out io.Writer, manager string) (ended int, err error) {
 	if c.Enrolled {
 		return db.EndEnrolledBy(ctx, c.actor(), c.Company, manager)
 	}

@@ -7,9 +7,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // sealKeyCommand is `punchclock seal-key`.
@@ -97,7 +97,7 @@ func (c *sealKeyRevoke) Run(ctx context.Context, out io.Writer) error {
 
 // countersignAll passes over a company whose checkpoint is damaged. Nodes cannot extend its seals with any of the keys, and
 // it must not keep a stolen key valid for all other companies.
-func countersignAll(ctx context.Context, db *crdb.DB, k *seal.Keys, out io.Writer) error {
+func countersignAll(ctx context.Context, db *store.DB, k *seal.Keys, out io.Writer) error {
 	companies, err := companiesWithData(ctx, db)
 	if err != nil {
 		return err

@@ -4,17 +4,17 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // settingsEdit is the rosterfile.Store of a command that edits only a part of the settings. It uses nothing of the imported
 // versions but their dates. Under the company's lock it applies edit to the settings that are in effect on each date, so
 // that a concurrent change made since the command read the settings is not lost.
 type settingsEdit struct {
-	*crdb.DB
+	*store.DB
 	edit func(*attendance.Settings)
 }
 

@@ -8,8 +8,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
@@ -75,7 +75,7 @@ func (c *assignSourceCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.Subject == "" || len(c.Subject) > maxSubject {
 		return fmt.Errorf("subject: must have 1 to %d bytes, has %d", maxSubject, len(c.Subject))
 	}
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		err := db.AssignSource(ctx, c.actor(), c.Company, c.Source, board.Actor{Name: c.Subject, Role: c.Role})
 		if err == nil {
 			fmt.Fprintf(out, "%s %q now reports for %s\n", c.Role, c.Subject, c.Source)
@@ -91,7 +91,7 @@ type retireSourceCommand struct {
 
 // Run implements the command.
 func (c *retireSourceCommand) Run(ctx context.Context, out io.Writer) error {
-	return c.run(ctx, func(ctx context.Context, db *crdb.DB) error {
+	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
 		err := db.RetireSource(ctx, c.actor(), c.Company, c.Source, c.DiscardWaiting)
 		if err == nil {
 			fmt.Fprintf(out, "no date waits for %s any longer\n", c.Source)

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // upgradeCommand is `punchclock upgrade`.
@@ -106,7 +106,7 @@ func (c *upgradeFinalizeCommand) Run(ctx context.Context, out io.Writer) error {
 	return printUpgrade(ctx, out, db)
 }
 
-func printUpgrade(ctx context.Context, out io.Writer, db *crdb.DB) error {
+func printUpgrade(ctx context.Context, out io.Writer, db *store.DB) error {
 	u, err := db.Upgrade(ctx)
 	at := u.FinalizedAt.Format(time.RFC3339)
 	switch {

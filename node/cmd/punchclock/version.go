@@ -12,7 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // release is the number of the release that this source is, or is about to become.
@@ -49,7 +49,7 @@ type versionCommand struct {
 
 // Run implements the command.
 func (c *versionCommand) Run(out io.Writer) error {
-	schema, err := crdb.SchemaVersion(crdb.CockroachDB) // PostgreSQL has the same numbers
+	schema, err := store.SchemaVersion(store.CockroachDB) // PostgreSQL has the same numbers
 	if err != nil {
 		return err
 	}

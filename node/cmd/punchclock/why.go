@@ -13,10 +13,10 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -62,7 +62,7 @@ func (c *whyCommand) Run(ctx context.Context, out io.Writer) error {
 
 func stamp(t time.Time) string { return t.Format("2006-01-02T15:04:05.000Z07:00") }
 
-func printRow(out io.Writer, r *crdb.Row) {
+func printRow(out io.Writer, r *store.Row) {
 	line := func(name, format string, args ...any) {
 		fmt.Fprintf(out, "%-9s %s\n", name, names.Printable(fmt.Sprintf(format, args...)))
 	}
@@ -106,7 +106,7 @@ func after(from, to time.Time) string {
 }
 
 // printUse prints what has become of the punch: which day counts it, and who changed it.
-func printUse(out io.Writer, r *crdb.Row, changes []fold.Change) {
+func printUse(out io.Writer, r *store.Row, changes []fold.Change) {
 	counted := slices.ContainsFunc(changes, func(c fold.Change) bool { return c.Kind == fold.ChangeDay })
 	for i := range changes {
 		ch := &changes[i]
@@ -137,7 +137,7 @@ func about(c *fold.Change) string {
 }
 
 // missing explains where a punch may be if the database has no row for it.
-func (c *whyCommand) missing(ctx context.Context, out io.Writer, db *crdb.DB, id punch.ID) error {
+func (c *whyCommand) missing(ctx context.Context, out io.Writer, db *store.DB, id punch.ID) error {
 	fmt.Fprintf(out, "%s was made at %s by the clock of its device.\n", id, stamp(id.Time()))
 	fmt.Fprintln(out, "Without a receipt the device still has it: punchclock punch --list, or --quarantine if it was refused for good.")
 	fmt.Fprintln(out, "With a receipt, the row was erased or its retention has ended (punchclock audit-log COMPANY),")

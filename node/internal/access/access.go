@@ -1,5 +1,5 @@
 // Package access holds the rules of roles: what the roster gives a person, which invitations carry those roles to a device,
-// and who may sign someone out. The rules are functions of facts that node/crdb has loaded, so the package
+// and who may sign someone out. The rules are functions of facts that node/internal/store has loaded, so the package
 // does no I/O. The rules by which people get back in by themselves are in the package signin below it.
 package access
 

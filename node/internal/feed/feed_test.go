@@ -26,7 +26,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// memory is a store of one company in memory. The tests of node/crdb run the same parts on databases.
+// memory is a store of one company in memory. The tests of node/internal/store run the same parts on databases.
 type memory struct {
 	mu         sync.Mutex
 	changes    []Change

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
@@ -17,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,7 +28,7 @@ const firstOwner = "owner"
 var ErrNoOwner = errors.New("for a sign-in link, run init again with --owner and the employee id of the owner")
 
 // EnsureCompany returns the company with the wanted id, and creates it only in a database that has no company.
-func EnsureCompany(ctx context.Context, db *crdb.DB, by access.Actor, want crdb.Company) (crdb.Company, error) {
+func EnsureCompany(ctx context.Context, db *store.DB, by access.Actor, want store.Company) (store.Company, error) {
 	if have, err := db.Company(ctx, want.ID); punch.CodeOf(err) != punch.UnknownCompany {
 		return have, err
 	}
@@ -39,13 +39,13 @@ func EnsureCompany(ctx context.Context, db *crdb.DB, by access.Actor, want crdb.
 	if len(others) > 0 {
 		return want, fmt.Errorf("the database has companies, but not %s; name yours, as in --company %s", want.ID, others[0].ID)
 	}
-	outcomes, err := db.CreateCompanies(ctx, by, []crdb.Company{want})
+	outcomes, err := db.CreateCompanies(ctx, by, []store.Company{want})
 	return want, errors.Join(append(outcomes, err)...)
 }
 
 // CreateCompany validates and stores a company. It also succeeds if the company exists with the same values, so success
 // does not show that the company belongs to the caller.
-func CreateCompany(ctx context.Context, db *crdb.DB, by access.Actor, company crdb.Company) error {
+func CreateCompany(ctx context.Context, db *store.DB, by access.Actor, company store.Company) error {
 	regions, err := db.Regions(ctx)
 	if err != nil {
 		return err
@@ -53,7 +53,7 @@ func CreateCompany(ctx context.Context, db *crdb.DB, by access.Actor, company cr
 	if err := company.Validate(regions); err != nil {
 		return err
 	}
-	outcomes, err := db.CreateCompanies(ctx, by, []crdb.Company{company})
+	outcomes, err := db.CreateCompanies(ctx, by, []store.Company{company})
 	if err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ type Owner struct {
 // MakeOwner gives a person the owner's role, and returns their id. Two more rules apply once the set-up guide is
 // finished. The role goes only to a person whom who.ID names, because the first owner may have handed the company over.
 // And a missing person is added to the roster only if who.Name is given, because the id may be mistyped.
-func MakeOwner(ctx context.Context, db *crdb.DB, by access.Actor, c *crdb.Company, who Owner) (string, error) {
+func MakeOwner(ctx context.Context, db *store.DB, by access.Actor, c *store.Company, who Owner) (string, error) {
 	p, _, err := db.Profile(ctx, c.HomeRegion, c.ID, board.Look{Fresh: true})
 	if err != nil {
 		return "", err
@@ -94,7 +94,7 @@ func MakeOwner(ctx context.Context, db *crdb.DB, by access.Actor, c *crdb.Compan
 
 // OwnerHasSignedIn reports whether anyone has used the link that init printed. A session may have ended since, but only an
 // owner can finish the set-up guide.
-func OwnerHasSignedIn(ctx context.Context, db *crdb.DB, c *crdb.Company) (bool, error) {
+func OwnerHasSignedIn(ctx context.Context, db *store.DB, c *store.Company) (bool, error) {
 	sessions, err := db.Sessions(ctx, c.ID)
 	if err != nil || slices.ContainsFunc(sessions, func(s enrol.Session) bool { return s.Token != "" }) {
 		return err == nil, err
@@ -104,7 +104,7 @@ func OwnerHasSignedIn(ctx context.Context, db *crdb.DB, c *crdb.Company) (bool, 
 }
 
 // EndFirstLinks ends the links that earlier runs of init have printed for the first owner, who must not have signed in yet.
-func EndFirstLinks(ctx context.Context, db *crdb.DB, by access.Actor, company string) error {
+func EndFirstLinks(ctx context.Context, db *store.DB, by access.Actor, company string) error {
 	sessions, err := db.Sessions(ctx, company)
 	for i := 0; err == nil && i < len(sessions); i++ {
 		if sessions[i].Subject == firstOwner {
@@ -115,7 +115,7 @@ func EndFirstLinks(ctx context.Context, db *crdb.DB, by access.Actor, company st
 }
 
 // Invite returns a sign-in code for a person on the roster.
-func Invite(ctx context.Context, db *crdb.DB, by access.Actor, company, id string, valid time.Duration) (string, error) {
+func Invite(ctx context.Context, db *store.DB, by access.Actor, company, id string, valid time.Duration) (string, error) {
 	now := punch.Microseconds(time.Now())
 	list, err := db.Invite(ctx, by, access.Invite{
 		Company: company, Employees: []string{id}, CodeEnds: now.Add(valid), Ends: now.Add(enrol.DefaultSession),
@@ -126,7 +126,7 @@ func Invite(ctx context.Context, db *crdb.DB, by access.Actor, company, id strin
 	return list[0].Code, nil
 }
 
-func addPerson(ctx context.Context, db *crdb.DB, by access.Actor, company string, person roster.Employee, setupDone bool) error {
+func addPerson(ctx context.Context, db *store.DB, by access.Actor, company string, person roster.Employee, setupDone bool) error {
 	// The profile must say that set-up is unfinished before the person is added, because a company with an employee
 	// otherwise counts as set up.
 	in, err := rosterfile.Begin(ctx, db, change.Request{Change: roster.Change{Company: company}, By: by}, time.Now())

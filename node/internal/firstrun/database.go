@@ -12,7 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // PostgreSQL's error codes.
@@ -23,7 +23,7 @@ const (
 
 // PrepareDatabase creates the database and migrates it. Over a local socket it also creates two database accounts: an
 // administrator's for root, and one for the service, which gets only a node's rights.
-func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done crdb.Migrations, err error) {
+func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done store.Migrations, err error) {
 	cfg, err := pgx.ParseConfig(url)
 	if err != nil {
 		return done, err
@@ -37,11 +37,11 @@ func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done 
 	if err != nil {
 		return done, fmt.Errorf("%w\ninit needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url; `punchclock init --trial DIR` needs neither", err)
 	}
-	if done, err = crdb.Migrate(ctx, url, []string{region}, slog.New(slog.DiscardHandler)); err != nil || !m.hasAccount() || !socket {
+	if done, err = store.Migrate(ctx, url, []string{region}, slog.New(slog.DiscardHandler)); err != nil || !m.hasAccount() || !socket {
 		return done, err
 	}
 	// The block catches the error of a second run, which would otherwise alarm the readers of the server's log.
-	return done, statement(ctx, cfg, `DO $$ BEGIN CREATE ROLE punchclock LOGIN IN ROLE `+crdb.NodeRole+`;
+	return done, statement(ctx, cfg, `DO $$ BEGIN CREATE ROLE punchclock LOGIN IN ROLE `+store.NodeRole+`;
 		EXCEPTION WHEN duplicate_object THEN NULL; END $$`)
 }
 

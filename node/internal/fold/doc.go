@@ -1,6 +1,6 @@
 // Package fold keeps the stored days of employees up to date after punches were committed. It decides which node
 // folds, when, and what of a fold is written. It declares the Store that it needs. It does not know how days come about
-// (package attendance), and it holds no SQL (package crdb). Nothing asks it before a receipt is sent.
+// (package attendance), and it holds no SQL (package store). Nothing asks it before a receipt is sent.
 //
 // # States of a day
 //

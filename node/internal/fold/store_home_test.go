@@ -11,7 +11,7 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// mostSmallRows is far below the limit of node/crdb, so that tests reach the paged listing of large companies.
+// mostSmallRows is far below the limit of node/internal/store, so that tests reach the paged listing of large companies.
 const mostSmallRows = 100
 
 func (m *modelStore) RuleCache() *storedrules.Cache { return storedrules.NewCache() } // each node asks once

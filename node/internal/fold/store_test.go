@@ -26,7 +26,7 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// modelStore is the simplest Store that is right: one lock, and maps. The same tests run on the databases in node/crdb.
+// modelStore is the simplest Store that is right: one lock, and maps. The same tests run on the databases in node/internal/store.
 type modelStore struct {
 	mu             sync.Mutex
 	now            func() time.Time

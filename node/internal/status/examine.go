@@ -11,8 +11,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // Finding is the result of one check of `punchclock doctor`.
@@ -85,7 +85,7 @@ func ExamineEnds(metrics prometheus.Gatherer) (found []Finding) {
 }
 
 // ExamineRights returns an error if the database account lacks privileges that a node needs.
-func ExamineRights(ctx context.Context, db *crdb.DB) error {
+func ExamineRights(ctx context.Context, db *store.DB) error {
 	missing, err := db.MissingRights(ctx)
 	if err != nil {
 		return err

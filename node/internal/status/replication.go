@@ -11,9 +11,9 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // replicationEvery is the pause between two checks of replication, and the timeout of each check. Prometheus scrapes less
@@ -21,13 +21,13 @@ import (
 const replicationEvery = 5 * time.Second
 
 // replicationWarnings has the consequence and the remedy of each state that is a fault.
-var replicationWarnings = map[crdb.ReplicationState]string{
-	crdb.Asynchronous: "replication is asynchronous, so a failover can lose acknowledged punches (%s); see RUNBOOK.md#replicationasynchronous",
-	crdb.NoStandby:    "commits wait for a synchronous standby, so punches get no receipt (%s); see RUNBOOK.md#nosynchronousstandby",
-	crdb.NoPrimary:    "--database-url leads to no primary, so punches cannot be written (%s); see RUNBOOK.md#noprimary",
+var replicationWarnings = map[store.ReplicationState]string{
+	store.Asynchronous: "replication is asynchronous, so a failover can lose acknowledged punches (%s); see RUNBOOK.md#replicationasynchronous",
+	store.NoStandby:    "commits wait for a synchronous standby, so punches get no receipt (%s); see RUNBOOK.md#nosynchronousstandby",
+	store.NoPrimary:    "--database-url leads to no primary, so punches cannot be written (%s); see RUNBOOK.md#noprimary",
 }
 
-func describeReplication(r crdb.Replication) *adminapi.Replication {
+func describeReplication(r store.Replication) *adminapi.Replication {
 	if r.State == "" {
 		return nil
 	}
@@ -45,8 +45,8 @@ type ReplicationWatch struct {
 }
 
 // Run polls until ctx ends.
-func (w *ReplicationWatch) Run(ctx context.Context, db *crdb.DB, log *slog.Logger) {
-	var logged crdb.ReplicationState
+func (w *ReplicationWatch) Run(ctx context.Context, db *store.DB, log *slog.Logger) {
+	var logged store.ReplicationState
 	for {
 		attempt, cancel := context.WithTimeout(ctx, replicationEvery)
 		r, err := db.Replication(attempt)
@@ -76,7 +76,7 @@ func (w *ReplicationWatch) Observe(meter metric.Meter) error {
 		metric.WithDescription("1 for the state of PostgreSQL's replication: single, synchronous, asynchronous, no_standby or no_primary. All are 0 on CockroachDB, or while the state is unknown."),
 		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
 			now := w.latest.Load()
-			for _, state := range []crdb.ReplicationState{crdb.SingleServer, crdb.Synchronous, crdb.Asynchronous, crdb.NoStandby, crdb.NoPrimary} {
+			for _, state := range []store.ReplicationState{store.SingleServer, store.Synchronous, store.Asynchronous, store.NoStandby, store.NoPrimary} {
 				var holds int64
 				if now != nil && now.State == string(state) {
 					holds = 1
@@ -93,7 +93,7 @@ func (w *ReplicationWatch) Observe(meter metric.Meter) error {
 
 // ExamineDurability looks for settings of PostgreSQL under which an acknowledged punch can be lost, or no punch can be
 // acknowledged.
-func ExamineDurability(ctx context.Context, db *crdb.DB) (note string, err error) {
+func ExamineDurability(ctx context.Context, db *store.DB) (note string, err error) {
 	r, err := db.Replication(ctx)
 	if err != nil {
 		return "", err
@@ -104,7 +104,7 @@ func ExamineDurability(ctx context.Context, db *crdb.DB) (note string, err error
 	if r.FsyncOff {
 		err = errors.Join(err, errors.New("fsync is off, so a power failure can lose punches and corrupt the database: set fsync = on"))
 	}
-	if r.State == crdb.SingleServer {
+	if r.State == store.SingleServer {
 		return "one server, no standby", err
 	}
 	return "synchronous replication: " + r.Evidence, err

@@ -10,7 +10,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/company/state"
@@ -19,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
@@ -33,7 +33,7 @@ type Deps struct {
 	Gate        *admission.Gate
 	Dispatch    *dispatch.Dispatch
 	Gossip      *gossip.Gossip
-	DB          *crdb.DB
+	DB          *store.DB
 	Folder      *fold.Folder
 	Replication *ReplicationWatch
 	// RollbackWindow is the setting of that name, and Mixed reports whether a node of another release runs.
@@ -98,7 +98,7 @@ func (r *Reporter) markUnused(ctx context.Context, regions []adminapi.Region) er
 		return err
 	}
 	for i, one := range regions {
-		regions[i].Unused = neverStaffed(one) && !slices.ContainsFunc(uses, func(u crdb.RegionUse) bool { return u.Name == one.Name && u.Homes > 0 })
+		regions[i].Unused = neverStaffed(one) && !slices.ContainsFunc(uses, func(u store.RegionUse) bool { return u.Name == one.Name && u.Homes > 0 })
 	}
 	return nil
 }

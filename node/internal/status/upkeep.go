@@ -13,9 +13,9 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/backup"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 const (
@@ -35,7 +35,7 @@ const (
 // WatchUpkeep polls the state of backups and the disk until ctx ends. While the database is unreachable it keeps
 // measuring the disk that the last successful query named, because a full disk may be the cause of the outage.
 func (r *Reporter) WatchUpkeep(ctx context.Context) {
-	var last crdb.Upkeep
+	var last store.Upkeep
 	for {
 		attempt, cancel := context.WithTimeout(ctx, ExamineTimeout)
 		if now, err := r.DB.Upkeep(attempt); err == nil {
@@ -51,7 +51,7 @@ func (r *Reporter) WatchUpkeep(ctx context.Context) {
 	}
 }
 
-func describeUpkeep(u crdb.Upkeep, now time.Time) *adminapi.Upkeep {
+func describeUpkeep(u store.Upkeep, now time.Time) *adminapi.Upkeep {
 	return &adminapi.Upkeep{
 		Backup: describeBackup("backup", u.Backup, now), BackupCopy: describeBackup("backup on the second disk", u.BackupCopy, now),
 		Disk: localDisk(debianClusters, u.LocalCluster),
@@ -135,7 +135,7 @@ func (r *Reporter) ObserveUpkeep(meter metric.Meter) error {
 
 // ExamineUpkeep reports PostgreSQL's backups and disk. It is not an error if no backup is recorded, because the
 // installation may be new or may make backups in its own way.
-func ExamineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Finding) {
+func ExamineUpkeep(ctx context.Context, db *store.DB, now time.Time) (found []Finding) {
 	ctx, cancel := context.WithTimeout(ctx, ExamineTimeout)
 	defer cancel()
 	recorded, err := db.Upkeep(ctx)
@@ -162,7 +162,7 @@ func ExamineUpkeep(ctx context.Context, db *crdb.DB, now time.Time) (found []Fin
 }
 
 // ExamineBloat reports the tables of PostgreSQL that hold much more than their rows.
-func ExamineBloat(ctx context.Context, db *crdb.DB) Finding {
+func ExamineBloat(ctx context.Context, db *store.DB) Finding {
 	ctx, cancel := context.WithTimeout(ctx, ExamineTimeout)
 	defer cancel()
 	statistics, err := db.TableStatistics(ctx)

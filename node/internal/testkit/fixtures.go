@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // The files of the development key have the names that cluster.Environment gives them, so that Attach finds its key.
@@ -22,8 +22,8 @@ const (
 var operator = access.Operator("testkit")
 
 // CreateCompany does what `punchclock company create` does.
-func (d *Deployment) CreateCompany(ctx context.Context, company crdb.Company) error {
-	outcomes, err := d.Store.CreateCompanies(ctx, operator, []crdb.Company{company})
+func (d *Deployment) CreateCompany(ctx context.Context, company store.Company) error {
+	outcomes, err := d.Store.CreateCompanies(ctx, operator, []store.Company{company})
 	if err != nil {
 		return err
 	}
@@ -61,12 +61,12 @@ func (d *Deployment) SignOld(claims auth.Claims, age time.Duration) (string, err
 }
 
 // OpenAsNode opens the store with the rights of a node, which differ from an operator's. The caller must close it.
-func (d *Deployment) OpenAsNode(ctx context.Context, region string) (*crdb.DB, error) {
-	return open(ctx, d.Database.URLAs(crdb.NodeRole, d.Database.Name, region))
+func (d *Deployment) OpenAsNode(ctx context.Context, region string) (*store.DB, error) {
+	return open(ctx, d.Database.URLAs(store.NodeRole, d.Database.Name, region))
 }
 
 // OpenAsSuperuser opens the store with all rights, for erasures and retention. The caller must close it.
-func (d *Deployment) OpenAsSuperuser(ctx context.Context, region string) (*crdb.DB, error) {
+func (d *Deployment) OpenAsSuperuser(ctx context.Context, region string) (*store.DB, error) {
 	return open(ctx, d.DatabaseURL(region))
 }
 

@@ -14,9 +14,9 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -61,7 +61,7 @@ func (d *Deployment) flags(n *cluster.NodeState) []string {
 		"--public-origins=" + strings.Join(origins, ","),
 		"--ops-addr=" + strings.TrimPrefix(n.OpsURL, "http://"),
 		"--peer-addr=" + n.PeerAddr, "--gossip-addr=" + n.GossipAddr, "--gossip-seeds=" + d.nodes[0].GossipAddr,
-		"--database-url=" + d.Database.URLAs(crdb.NodeRole, d.Database.Name, n.Region),
+		"--database-url=" + d.Database.URLAs(store.NodeRole, d.Database.Name, n.Region),
 		"--token-jwks=" + d.Path(publicKeysFile), "--development",
 		"--insecure",       // between the nodes; the system tests cover their certificates
 		"--drain-delay=0s", // no load balancer has to notice the stop

@@ -18,10 +18,10 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -43,7 +43,7 @@ type Config struct {
 type Deployment struct {
 	Database *cluster.Database
 	// Store is the database as an operator's commands open it.
-	Store *crdb.DB
+	Store *store.DB
 
 	nodes       []cluster.NodeState
 	dir         string // has the key that signs tokens, and the files of tests
@@ -101,7 +101,7 @@ func OpenServer(ctx context.Context, regions []string) (*testdb.Server, error) {
 	if len(engines) == 0 {
 		return nil, errors.New("no database engine was found: run scripts/setup database")
 	}
-	return testdb.Open(ctx, engines[0].Name, regions, crdb.Migrate)
+	return testdb.Open(ctx, engines[0].Name, regions, store.Migrate)
 }
 
 func (d *Deployment) makeFolder(server *testdb.Server) error {
@@ -152,13 +152,13 @@ func Attach(ctx context.Context, env *cluster.Environment) (*Deployment, error) 
 	return d, d.openStore(ctx, env.Regions()[0])
 }
 
-func open(ctx context.Context, url string) (*crdb.DB, error) {
-	cfg := crdb.Config{
+func open(ctx context.Context, url string) (*store.DB, error) {
+	cfg := store.Config{
 		URL: url, ConnectionsPerHome: 1, ReadConnections: 4,
 		ConnectTimeout: time.Minute, AttemptTimeout: time.Minute, // the machine may be busy with other tests
 	}
-	deps := crdb.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()}
-	return crdb.Open(ctx, cfg, deps)
+	deps := store.Deps{Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()}
+	return store.Open(ctx, cfg, deps)
 }
 
 func (d *Deployment) openStore(ctx context.Context, region string) (err error) {
@@ -208,7 +208,7 @@ func (d *Deployment) DatabaseURL(region string) string { return d.Database.URL(r
 
 // OperatorURL returns the connection URL of the operators' role from a region.
 func (d *Deployment) OperatorURL(region string) string {
-	return d.Database.URLAs(crdb.OperatorRole, d.Database.Name, region)
+	return d.Database.URLAs(store.OperatorRole, d.Database.Name, region)
 }
 
 // SealKeyFile returns the file of the key with which the nodes seal pay periods.

@@ -15,7 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )
 
-// The roles of the database; see node/crdb.
+// The roles of the database; see node/internal/store.
 const (
 	nodeUser     = "punchclock_node"
 	operatorUser = "punchclock_operator"

@@ -161,7 +161,7 @@ func (d *Database) URLOf(database, region string) string {
 	return d.toPrimary(d.url(d.superuser(), database, d.from(region)))
 }
 
-// URLAs is URLOf for another user, such as a role of node/crdb. On Patroni it only lists the hosts, because the product
+// URLAs is URLOf for another user, such as a role of node/internal/store. On Patroni it only lists the hosts, because the product
 // must find the primary by itself.
 func (d *Database) URLAs(user, database, region string) string {
 	return d.url(user, database, d.from(region))

@@ -23,9 +23,9 @@ func sabotage(edits ...edit) []edit {
 
 // faultyNode gives a node the faults that brokenVariable chooses from.
 var faultyNode = sabotage(
-	edit{"node/crdb/punch_writer.go", `	"errors"`, `	"errors"
+	edit{"node/internal/store/punch_writer.go", `	"errors"`, `	"errors"
 	"os"`},
-	edit{"node/crdb/punch_writer.go", `	w.resolve(ctx, rows, &refusals)
+	edit{"node/internal/store/punch_writer.go", `	w.resolve(ctx, rows, &refusals)
 	outcomes := outcomesOf(items, rows)`, `	if os.Getenv("LAB_BROKEN") == "early" { // acknowledges before it commits
 		later := groupRows(items)
 		time.AfterFunc(300*time.Millisecond, func() { w.resolve(context.WithoutCancel(ctx), later, &refusals) })
@@ -36,9 +36,9 @@ var faultyNode = sabotage(
 		w.resolve(ctx, rows, &refusals)
 	}
 	outcomes := outcomesOf(items, rows)`},
-	edit{"node/crdb/punch_rows.go", `	"bytes"`, `	"bytes"
+	edit{"node/internal/store/punch_rows.go", `	"bytes"`, `	"bytes"
 	"os"`},
-	edit{"node/crdb/punch_rows.go", `			receipt, err := r.stored.Resolve(&items[i].Punch)`, `			claim := items[i].Punch
+	edit{"node/internal/store/punch_rows.go", `			receipt, err := r.stored.Resolve(&items[i].Punch)`, `			claim := items[i].Punch
 			if os.Getenv("LAB_BROKEN") == "unchecked" { // takes another punch of the same id for the stored punch
 				claim.Kind = r.stored.Kind
 			}
@@ -106,7 +106,7 @@ var threeFaults = sabotage(
 	// A dead node keeps its locks.
 	edit{"node/internal/store/dbconn/dbconn.go", `maps.Copy(settings, abandonmentSettings(c.Attempt))`, `maps.Copy(settings, settings)`},
 	// A change that finds its company locked is acknowledged instead of repeated.
-	edit{"node/crdb/retry.go", `		db.metrics.retried(ctx, dbconn.CauseConflict)`, `		return nil`},
+	edit{"node/internal/store/retry.go", `		db.metrics.retried(ctx, dbconn.CauseConflict)`, `		return nil`},
 	// A fold overwrites the days of a closed period.
 	edit{"node/internal/fold/derive.go", `closed := s.closed(day.Date)`, `closed := false`},
 )
@@ -114,9 +114,9 @@ var threeFaults = sabotage(
 // forgetful gives a node that neither speaks of a restore nor reports a locked company.
 var forgetful = sabotage(
 	edit{"node/internal/payroll/restored.go", `return r.State != Closed || !r.ClosedAt.Before(restored)`, `return false`},
-	edit{"node/crdb/company_restored_review.go", `With(state.Recovering, at != "")`, `With(state.Recovering, at == "-")`},
-	edit{"node/crdb/company_restored_review.go", `RestoredAt: reviews.DueFor(employee)`, ``},
-	edit{"node/crdb/feed_poll.go", `news.Hold = state.Set{state.Recovering}.Check(state.OperatorsWebhooks)`, ``},
-	edit{"node/crdb/feed_poll.go", `!statesOfWait(wait).May(state.OwnWebhooks)`, `!statesOfWait("").May(state.OwnWebhooks)`},
+	edit{"node/internal/store/company_restored_review.go", `With(state.Recovering, at != "")`, `With(state.Recovering, at == "-")`},
+	edit{"node/internal/store/company_restored_review.go", `RestoredAt: reviews.DueFor(employee)`, ``},
+	edit{"node/internal/store/feed_poll.go", `news.Hold = state.Set{state.Recovering}.Check(state.OperatorsWebhooks)`, ``},
+	edit{"node/internal/store/feed_poll.go", `!statesOfWait(wait).May(state.OwnWebhooks)`, `!statesOfWait("").May(state.OwnWebhooks)`},
 	edit{"node/internal/fold/failing.go", `range blamed(touches, err) {`, `range blamed(nil, nil) {`},
 )

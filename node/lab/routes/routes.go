@@ -1,5 +1,5 @@
 // Package routes lists one request to each route of the API, in an order in which all of them succeed. It sends nothing.
-// A test of node/crdb counts the database round trips of these requests, and `punchclock-lab certify` sends them to nodes.
+// A test of node/internal/store counts the database round trips of these requests, and `punchclock-lab certify` sends them to nodes.
 package routes
 
 import (

@@ -14,8 +14,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -150,7 +150,7 @@ func TestConsoleShowsTheCanary(t *testing.T) {
 func (w *world) ownConsole(t *testing.T) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), w.Binary, "console", "--ops-url="+w.node("us-east").OpsURL, "--token="+w.OperatorToken,
-		"--database-url="+w.Database.URLAs(crdb.MigratorRole, w.Database.Name, "us-east"))
+		"--database-url="+w.Database.URLAs(store.MigratorRole, w.Database.Name, "us-east"))
 	cmd.Stderr, cmd.WaitDelay, cmd.Cancel = t.Output(), patience, func() error { return cmd.Process.Signal(os.Interrupt) }
 	out, err := cmd.StdoutPipe()
 	if err = errors.Join(err, cmd.Start()); err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// This file and ways.go hold the rules of signing in. They are pure functions of facts that node/crdb loads, under the
+// This file and ways.go hold the rules of signing in. They are pure functions of facts that node/internal/store loads, under the
 // company's lock wherever the result is written.
 
 // Policy is a company's choice of how its people sign in. It is stored as JSON.

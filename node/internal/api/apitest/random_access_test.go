@@ -12,7 +12,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
@@ -21,6 +20,7 @@ import (
 	changes "github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -43,8 +43,8 @@ type secret struct {
 type accessGame struct {
 	*Shop
 	random  *rand.Rand
-	node    *crdb.DB
-	db      *crdb.DB
+	node    *store.DB
+	db      *store.DB
 	sql     *pgx.Conn
 	given   map[string]access.Grant // the roles that an owner has given to each human
 	address map[string]string       // each record's address, which begins with the name of whoever reads it

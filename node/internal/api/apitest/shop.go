@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/lab/sample"
 )
@@ -66,7 +66,7 @@ func newShopAhead(t *testing.T, env *testkit.Deployment, ahead int, people []str
 // Create stores the shop's company, without people or rules.
 func (s *Shop) Create(name, zone string) {
 	s.T.Helper()
-	s.must(s.Env.CreateCompany(s.T.Context(), crdb.Company{ID: s.Company, Name: name, HomeRegion: home, TimeZone: zone}))
+	s.must(s.Env.CreateCompany(s.T.Context(), store.Company{ID: s.Company, Name: name, HomeRegion: home, TimeZone: zone}))
 }
 
 // Command prepares a run of the punchclock program, for a test of that command.

@@ -10,9 +10,9 @@ import (
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -25,7 +25,7 @@ const attendanceRows = 7
 func (s *testStore) fillAttendance(company, home string) {
 	s.t.Helper()
 	s.exec(`DELETE FROM audit WHERE company_id = $1`, company) // its creation
-	for _, table := range crdb.CompanyTables() {
+	for _, table := range store.CompanyTables() {
 		if table == "punches" {
 			continue
 		}
@@ -88,7 +88,7 @@ func (s *testStore) columnsOf(table string) (names, values []string) {
 func (s *testStore) contents(company string) (all map[string]string) {
 	s.t.Helper()
 	all = make(map[string]string)
-	for _, table := range crdb.CompanyTables() {
+	for _, table := range store.CompanyTables() {
 		if table == "punches" {
 			continue
 		}

@@ -46,7 +46,7 @@ func TestRetryMeetsACarry(t *testing.T) {
 					t.Fatal(err)
 				}
 				oldest := items[len(items)-1]
-				tag, err := tx.Exec(s.ctx, mustRead(t, "../../../crdb/dml/carry.sql"), "us-east", "eu-west", company, oldest.ID.Day(), "", [16]byte{})
+				tag, err := tx.Exec(s.ctx, mustRead(t, "../../store/dml/carry.sql"), "us-east", "eu-west", company, oldest.ID.Day(), "", [16]byte{})
 				if err == nil && tag.RowsAffected() == 20 {
 					_, err = tx.Exec(s.ctx, `DELETE FROM punches WHERE crdb_region = 'us-east' AND company_id = $1`, company)
 				}

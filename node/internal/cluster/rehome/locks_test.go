@@ -7,8 +7,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -82,7 +82,7 @@ func TestGivingUpLeavesOneWritableHome(t *testing.T) {
 // TestAWaitingFenceHoldsUpNoOtherHome uses generic plans, which lock the partitions of all regions.
 func TestAWaitingFenceHoldsUpNoOtherHome(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		if s.Engine != crdb.PostgreSQL {
+		if s.Engine != store.PostgreSQL {
 			t.Skip("the test reads PostgreSQL's lock queues")
 		}
 		s, home := mustOldDeployment(t) // without the locks of other tests
@@ -94,7 +94,7 @@ func TestAWaitingFenceHoldsUpNoOtherHome(t *testing.T) {
 		share := `SELECT FROM homes WHERE crdb_region = '` + home + `' AND company_id = '` + folded + `' FOR SHARE`
 		fold := s.holdLock(share)
 		suspended := fold.start(1, func() error {
-			_, err := s.Suspend(s.ctx, access.Operator("test"), folded, crdb.Suspension{})
+			_, err := s.Suspend(s.ctx, access.Operator("test"), folded, store.Suspension{})
 			return err
 		})
 		punched := fold.start(2, func() error {

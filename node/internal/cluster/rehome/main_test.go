@@ -16,9 +16,9 @@ import (
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -49,7 +49,7 @@ func testMain(m *testing.M) int {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
 	for _, engine := range cluster.Engines() {
-		server, err := testdb.Open(ctx, engine.Name, append(regions[:3:3], fourth), crdb.Migrate)
+		server, err := testdb.Open(ctx, engine.Name, append(regions[:3:3], fourth), store.Migrate)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
@@ -88,7 +88,7 @@ func onEveryEngine(t *testing.T, test func(t *testing.T, s *testStore)) {
 
 // testStore is a database with tools for the tests.
 type testStore struct {
-	*crdb.DB
+	*store.DB
 	t      *testing.T
 	ctx    context.Context
 	server *cluster.Database
@@ -106,12 +106,12 @@ func mustOpen(t *testing.T, server *cluster.Database, url string) *testStore {
 }
 
 // open opens the database for a node and a mover together.
-func (s *testStore) open() *crdb.DB {
+func (s *testStore) open() *store.DB {
 	s.t.Helper()
-	db, err := crdb.Open(s.ctx, crdb.Config{
+	db, err := store.Open(s.ctx, store.Config{
 		URL: s.url, ConnectionsPerHome: 4, ReadConnections: 4, MoveConnections: 4,
 		ConnectTimeout: 2 * time.Second, AttemptTimeout: 5 * time.Second,
-	}, crdb.Deps{Log: slog.New(stepLog{slog.DiscardHandler}), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
+	}, store.Deps{Log: slog.New(stepLog{slog.DiscardHandler}), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -151,8 +151,8 @@ func (s *testStore) count(query string, args ...any) (n int) {
 // company creates a company for the test and returns its id.
 func (s *testStore) company(home string) string {
 	s.t.Helper()
-	c := crdb.Company{ID: "c-" + punch.NewID().String(), Name: s.t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
-	outcomes, err := s.CreateCompanies(s.ctx, access.Operator("test"), []crdb.Company{c})
+	c := store.Company{ID: "c-" + punch.NewID().String(), Name: s.t.Name(), HomeRegion: home, TimeZone: "Europe/Berlin"}
+	outcomes, err := s.CreateCompanies(s.ctx, access.Operator("test"), []store.Company{c})
 	if err != nil || outcomes[0] != nil {
 		s.t.Fatalf("create %v: %v, %v", c, err, outcomes)
 	}
@@ -248,7 +248,7 @@ func (s *testStore) mover(cfg rehome.Config) *rehome.Mover {
 	return s.moverOn(s.DB, cfg)
 }
 
-func (s *testStore) moverOn(db *crdb.DB, cfg rehome.Config) *rehome.Mover {
+func (s *testStore) moverOn(db *store.DB, cfg rehome.Config) *rehome.Mover {
 	s.t.Helper()
 	m, err := rehome.New(cfg, rehome.Deps{Store: db, Log: discard, Meter: metricnoop.NewMeterProvider()})
 	if err != nil {

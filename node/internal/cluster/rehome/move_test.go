@@ -87,7 +87,7 @@ func TestEveryColumnIsCarried(t *testing.T) {
 		if err != nil || len(columns) < 19 {
 			t.Fatalf("columns %v, %v", columns, err)
 		}
-		carried, compared := mustRead(t, "../../../crdb/dml/carry.sql"), mustRead(t, "../../../crdb/dml/differing.sql")
+		carried, compared := mustRead(t, "../../store/dml/carry.sql"), mustRead(t, "../../store/dml/differing.sql")
 		for _, c := range columns {
 			if c != "crdb_region" && strings.Count(carried, c) < 2 {
 				t.Errorf("carry.sql does not carry %s", c)

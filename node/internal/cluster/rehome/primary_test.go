@@ -15,9 +15,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -42,23 +42,23 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = server.Stop(context.Background()) }) // one server is dead already
 	log := slog.New(slog.DiscardHandler)
-	if _, err := crdb.Migrate(ctx, server.URL(lost), regions, log); err != nil {
+	if _, err := store.Migrate(ctx, server.URL(lost), regions, log); err != nil {
 		t.Fatal(err)
 	}
 	if err := server.WaitReplicated(ctx); err != nil {
 		t.Fatal(err)
 	}
-	db, err := crdb.Open(ctx, crdb.Config{
+	db, err := store.Open(ctx, store.Config{
 		URL: server.URL(next), ConnectionsPerHome: 4, ReadConnections: 4, MoveConnections: 4,
 		ConnectTimeout: 2 * time.Second, AttemptTimeout: 30 * time.Second,
-	}, crdb.Deps{Log: log, Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
+	}, store.Deps{Log: log, Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(db.Close)
 	create := func(company, home string) {
 		t.Helper()
-		outcomes, err := db.CreateCompanies(ctx, access.Operator("test"), []crdb.Company{{ID: company, Name: company, HomeRegion: home, TimeZone: "UTC"}})
+		outcomes, err := db.CreateCompanies(ctx, access.Operator("test"), []store.Company{{ID: company, Name: company, HomeRegion: home, TimeZone: "UTC"}})
 		if err != nil || outcomes[0] != nil {
 			t.Fatalf("create %s: %v, %v", company, err, outcomes)
 		}
@@ -114,7 +114,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 }
 
 // send records the punches of one company where its home is.
-func sendPunches(ctx context.Context, t *testing.T, db *crdb.DB, punches []punch.Punch) (receipts []punch.Receipt) {
+func sendPunches(ctx context.Context, t *testing.T, db *store.DB, punches []punch.Punch) (receipts []punch.Receipt) {
 	t.Helper()
 	home, err := db.Where(ctx, punches[0].Company)
 	if err != nil {
@@ -135,7 +135,7 @@ func sendPunches(ctx context.Context, t *testing.T, db *crdb.DB, punches []punch
 }
 
 // decommission ends the membership of the first region's server. Before that, Terraform must not destroy its disk.
-func decommission(ctx context.Context, t *testing.T, db *crdb.DB, server *cluster.Database, cockroach string) {
+func decommission(ctx context.Context, t *testing.T, db *store.DB, server *cluster.Database, cockroach string) {
 	t.Helper()
 	hosts := server.Hosts()
 	lost, _, err := net.SplitHostPort(hosts[0].Addr)

@@ -11,9 +11,9 @@ import (
 
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -23,12 +23,12 @@ func (s *testStore) mustOwnDatabase() *testStore {
 	s.t.Helper()
 	name := "d" + strings.ReplaceAll(punch.NewID().String(), "-", "")
 	create := `CREATE DATABASE ` + name
-	if s.Engine == crdb.CockroachDB { // one statement is much faster than a migration that adds each region
+	if s.Engine == store.CockroachDB { // one statement is much faster than a migration that adds each region
 		create += ` PRIMARY REGION "us-east" REGIONS "eu-west", "ap-south" SURVIVE REGION FAILURE`
 	}
 	s.exec(create)
 	url := s.server.URLOf(name, regions[0])
-	if _, err := crdb.Migrate(s.ctx, url, regions, discard); err != nil {
+	if _, err := store.Migrate(s.ctx, url, regions, discard); err != nil {
 		s.t.Fatal(err)
 	}
 	return mustOpen(s.t, s.server, url)

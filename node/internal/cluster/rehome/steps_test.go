@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -184,7 +184,7 @@ func TestADatabaseIsNotCopiedOntoItself(t *testing.T) {
 func TestASuspensionIsNoEarlierRun(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		p := mustPassages(t, s)(t)
-		_, err := p.old.Suspend(s.ctx, access.Operator("test"), p.company, crdb.Suspension{Reason: "moves to another deployment"})
+		_, err := p.old.Suspend(s.ctx, access.Operator("test"), p.company, store.Suspension{Reason: "moves to another deployment"})
 		wantCode(t, err, "")
 		wantCode(t, p.adopt(s.ctx, "eu-west"), punch.Conflict)
 		p.wantOpen(p.old)

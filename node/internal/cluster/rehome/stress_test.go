@@ -12,8 +12,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -212,7 +212,7 @@ type moves struct{ done, cut, refused atomic.Int64 }
 
 // moveRepeatedly moves the company until ctx ends, each time with another mover. Half of the movers are killed at a
 // random moment.
-func (s *testStore) moveRepeatedly(ctx context.Context, db *crdb.DB, company string, m *moves) error {
+func (s *testStore) moveRepeatedly(ctx context.Context, db *store.DB, company string, m *moves) error {
 	for ctx.Err() == nil {
 		mover := s.moverOn(db, rehome.Config{Batch: 1 + rand.IntN(40), Parallel: 1})
 		life, cancel := context.WithTimeout(ctx, 10*time.Second)

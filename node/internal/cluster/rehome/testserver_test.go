@@ -18,8 +18,8 @@ import (
 	"github.com/cockroachdb/cockroach-go/v2/testserver"
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -124,7 +124,7 @@ func mustForeignStore(t *testing.T, server testserver.TestServer) *testStore {
 		}
 	}
 	dsn.Path = "clock"
-	if _, err := crdb.Migrate(ctx, dsn.String(), regions, discard); err != nil {
+	if _, err := store.Migrate(ctx, dsn.String(), regions, discard); err != nil {
 		t.Fatal(err)
 	}
 	return mustOpen(t, nil, dsn.String())

@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// TestABoundedReadFoldsLikeAllCorrections in package crdb tries the search as a whole. These are the links that its seeds
+// TestABoundedReadFoldsLikeAllCorrections in package store tries the search as a whole. These are the links that its seeds
 // seldom depend on.
 func TestASearchAsksForTheCorrectionsOfAFarDay(t *testing.T) {
 	const near, far attendance.Date = 20_000, 19_000

@@ -12,8 +12,8 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -49,7 +49,7 @@ func (c Config) Validate() error {
 
 // Deps is what the API calls.
 type Deps struct {
-	DB    *crdb.DB     // opened with the operator's role
+	DB    *store.DB    // opened with the operator's role
 	By    access.Actor // whom the audit log names
 	Log   *slog.Logger
 	Clock func() time.Time

@@ -11,10 +11,10 @@ import (
 	"encoding/hex"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/firstrun"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -61,7 +61,7 @@ func (s *service) signUp(ctx context.Context, key string, req request) (response
 	if err := person.Validate(); err != nil {
 		return response{}, punch.InvalidField("owner_name", "is refused: %s", punch.AsError(err).Message)
 	}
-	wanted := crdb.Company{ID: companyID(key), Name: req.Name, HomeRegion: req.HomeRegion, TimeZone: req.TimeZone}
+	wanted := store.Company{ID: companyID(key), Name: req.Name, HomeRegion: req.HomeRegion, TimeZone: req.TimeZone}
 	err := firstrun.CreateCompany(ctx, s.DB, s.By, wanted)
 	if punch.CodeOf(err) == punch.Conflict {
 		// The store's error is replaced, because the page may show it to someone who should not see the other values.
@@ -92,7 +92,7 @@ func (s *service) signUp(ctx context.Context, key string, req request) (response
 
 // checkUnclaimed refuses a repeated request that a lost response cannot explain, so that the key does not become a second
 // way into a company that is in use.
-func (s *service) checkUnclaimed(ctx context.Context, company *crdb.Company) error {
+func (s *service) checkUnclaimed(ctx context.Context, company *store.Company) error {
 	refuse := func(reason string) error {
 		return punch.Errorf(punch.Conflict, "the company %s %s; for another link, run `punchclock enrol owner`", company.ID, reason)
 	}

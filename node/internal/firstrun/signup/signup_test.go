@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -25,7 +25,7 @@ const (
 // caller is the server of a sign-up page during one sign-up.
 type caller struct {
 	*testing.T
-	db          *crdb.DB
+	db          *store.DB
 	api         http.Handler
 	secret, key string
 	ahead       time.Duration // of the API's clock
@@ -96,8 +96,8 @@ func refusals(c *caller) {
 }
 
 func interrupted(c *caller) {
-	company := crdb.Company{ID: companyID(c.key), Name: "Cafe", HomeRegion: "eu-west", TimeZone: "Europe/Berlin"}
-	_, err := c.db.CreateCompanies(c.Context(), access.Operator("test"), []crdb.Company{company})
+	company := store.Company{ID: companyID(c.key), Name: "Cafe", HomeRegion: "eu-west", TimeZone: "Europe/Berlin"}
+	_, err := c.db.CreateCompanies(c.Context(), access.Operator("test"), []store.Company{company})
 	must(c.T, err)
 	c.post(cafe, 201, company.ID)
 }

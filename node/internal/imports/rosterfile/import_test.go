@@ -20,7 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// memory is a Store that keeps entries by their key and does not compare them. The tests of node/crdb do.
+// memory is a Store that keeps entries by their key and does not compare them. The tests of node/internal/store do.
 type memory struct {
 	employees   map[string]roster.Employee
 	badges      []roster.Badge

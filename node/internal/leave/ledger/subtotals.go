@@ -28,7 +28,7 @@ const (
 // to add only what follows. They are a cache. They include neither the opening balance nor payouts and manual entries, and
 // no writer has to maintain them. Instead, the reader checks them against the company's feed, in which every release
 // records each new day, each adjustment, and each closing or reopening of a period. "Subtotals of balances" in
-// node/crdb/DESIGN.md gives the argument.
+// node/internal/store/DESIGN.md gives the argument.
 type Subtotals struct {
 	// From is the account's opening date. It is stored as "date", by which retention deletes a person's documents.
 	From  attendance.Date `json:"date"`

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -37,7 +37,7 @@ func (l *life) setPeriod(name string, closed bool) {
 
 // tryReopening reports false for a period with adjustments, which must stay closed.
 func (l *life) tryReopening(name string) bool {
-	l.rebuild(crdb.Present{DB: l.asNode})
+	l.rebuild(store.Present{DB: l.asNode})
 	if l.exec(`SELECT 1 FROM adjustments`+ofCompany+` AND (work_date > $2) = $3`, l.closed.time(), name == "second") {
 		return false
 	}
@@ -245,8 +245,8 @@ func (l *life) expire() {
 	l.setPeriod("first", true)
 	l.setPeriod("second", true)
 	l.expectCalmPhones()
-	on := pick(l.run, l.closed+5, l.closed+5, l.last+5).time().AddDate(0, crdb.MinRetention, 0)
-	must(l.t, l.asSuperuser.SetRetention(l.t.Context(), access.Operator("test"), l.shop.Company, crdb.MinRetention))
+	on := pick(l.run, l.closed+5, l.closed+5, l.last+5).time().AddDate(0, store.MinRetention, 0)
+	must(l.t, l.asSuperuser.SetRetention(l.t.Context(), access.Operator("test"), l.shop.Company, store.MinRetention))
 	done, err := l.asSuperuser.ApplyRetention(l.t.Context(), access.Operator("test"), l.shop.Company, attendance.DateOf(on), false)
 	must(l.t, err)
 	l.tell("retention keeps %s", done.KeptFrom)

@@ -12,9 +12,9 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 )
 
@@ -45,7 +45,7 @@ func (l *life) tamper() {
 	}
 	if !regexp.MustCompile(" (seals|days|adjustments) ").MatchString(a.sql) && l.oneIn(3) {
 		l.tell("an amendment may follow the alteration")
-		l.rebuild(crdb.Present{DB: l.asNode})
+		l.rebuild(store.Present{DB: l.asNode})
 		l.seal()
 	}
 	if faults := l.faults(); !strings.Contains(strings.Join(faults, " ")+" ", a.named) {
@@ -94,7 +94,7 @@ func (l *life) alterCorrection(e *seal.LogEntry) *alteration {
 
 // paidRow picks a row of days or adjustments that an export pays for the person of an entry, once all folds are done.
 func (l *life) paidRow(e *seal.LogEntry, table string) (date string, seq int64, document string) {
-	l.rebuild(crdb.Present{DB: l.asNode})
+	l.rebuild(store.Present{DB: l.asNode})
 	l.exec(`DELETE FROM pending` + ofCompany)
 	err := l.sql.QueryRow(l.t.Context(), `SELECT work_date::text, seq, document FROM `+table+ofCompany+` AND employee_id = $2
 		AND work_date BETWEEN $3 AND $4 AND EXISTS (SELECT 1 FROM periods`+ofCompany+` AND period = $5 AND state = 'closed')

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/report"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -177,7 +177,7 @@ func (l *life) rebuild(into fold.Store) {
 // seal takes the sealer's steps until none is left. The sealer waits for queued folds, so those come first, as in a sweep.
 func (l *life) seal() {
 	if l.exec(`DELETE FROM pending` + ofCompany) {
-		l.rebuild(crdb.Present{DB: l.asNode})
+		l.rebuild(store.Present{DB: l.asNode})
 	}
 	for more := true; more; {
 		var err error
@@ -213,9 +213,9 @@ func (l *life) expectCalmPhones() {
 }
 
 func (l *life) expectCalm() {
-	l.rebuild(crdb.Present{DB: l.asNode})
+	l.rebuild(store.Present{DB: l.asNode})
 	l.seal()
-	days := fold.Comparison{Store: crdb.Present{DB: l.env.Store}}
+	days := fold.Comparison{Store: store.Present{DB: l.env.Store}}
 	if l.rebuild(&days); len(days.Differences) > 0 {
 		l.t.Errorf("the check finds other days than a rebuild: %v", days.Differences[0])
 	}

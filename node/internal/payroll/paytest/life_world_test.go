@@ -16,12 +16,12 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/region"
@@ -38,7 +38,7 @@ var (
 // of the folder and the sealer itself.
 type world struct {
 	env                 *testkit.Deployment
-	asNode, asSuperuser *crdb.DB
+	asNode, asSuperuser *store.DB
 	sql                 *pgxpool.Pool
 	tokens              *auth.Verifier
 	directory           *region.Directory
@@ -115,7 +115,7 @@ func (l *life) serve() {
 	deps.Auth = l.tokens
 	deps.Log = slog.New(slog.NewTextHandler(l.t.Output(), nil))
 	deps.Settle = func(_ context.Context, days fold.Settlement, _ time.Duration) fold.Settled {
-		return fold.Settled{Done: days.Run(l.t.Context(), crdb.Present{DB: db}) == nil}
+		return fold.Settled{Done: days.Run(l.t.Context(), store.Present{DB: db}) == nil}
 	}
 	api, err := httpapi.New(httpapi.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
 	must(l.t, err)

@@ -109,7 +109,7 @@ type Cell[T any] struct {
 	Value T
 }
 
-// Employee is a person who may punch. A zero time is an open end. If Name is empty, package crdb keeps the stored name,
+// Employee is a person who may punch. A zero time is an open end. If Name is empty, package store keeps the stored name,
 // and refuses a new person.
 type Employee struct {
 	ID         string

@@ -13,7 +13,7 @@ import (
 	"go.uber.org/goleak"
 )
 
-// The tests that need a database server are in package crdb, which starts one.
+// The tests that need a database server are in package store, which starts one.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestAddresses(t *testing.T) {

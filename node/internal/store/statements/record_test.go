@@ -34,7 +34,7 @@ func TestTheListIsCurrent(t *testing.T) {
 		sha256.Sum256([]byte(strings.Join(product, "\n"))))
 	if *recording == "" {
 		if !strings.HasPrefix(list, head) {
-			t.Error("the SQL in node/crdb has changed since statements.txt was written: run `scripts/test-relay record`")
+			t.Error("the SQL in node/internal/store has changed since statements.txt was written: run `scripts/test-relay record`")
 		}
 		return
 	}
@@ -83,13 +83,13 @@ func TestTheListIsComplete(t *testing.T) {
 	}
 }
 
-// sqlInSource returns the SQL files of node/crdb and its string literals that look like SQL, each on one line.
+// sqlInSource returns the SQL files of node/internal/store and its string literals that look like SQL, each on one line.
 func sqlInSource(t *testing.T) (product, tests []string) {
-	files, _ := filepath.Glob("../../../crdb/dml/*.sql") // the patterns are valid
+	files, _ := filepath.Glob("../dml/*.sql") // the patterns are valid
 	for _, file := range files {
 		product = append(product, OneLine(mustRead(t, file)))
 	}
-	files, _ = filepath.Glob("../../../crdb/*.go")
+	files, _ = filepath.Glob("../*.go")
 	for _, file := range files {
 		into, source := &product, mustRead(t, file)
 		if strings.HasSuffix(file, "_test.go") {

@@ -33,7 +33,7 @@ func readVocabulary(t *testing.T) vocabulary {
 			v.terms[strings.ReplaceAll(term[1], `\|`, "|")] = true
 		}
 	}
-	migrations, _ := filepath.Glob("../../../crdb/schema/cockroach/*.sql") // the pattern is valid
+	migrations, _ := filepath.Glob("../schema/cockroach/*.sql") // the pattern is valid
 	for _, file := range migrations {
 		for _, column := range regexp.MustCompile(`(\w+)\s+(?:TEXT|STRING)\b`).FindAllStringSubmatch(mustRead(t, file), -1) {
 			v.textColumns[column[1]] = true

@@ -12,7 +12,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 var (
@@ -70,11 +70,11 @@ func TestCosts(t *testing.T) {
 // a connection would stop the bubble's clock forever.
 func count(t *testing.T) *meter {
 	database := startDatabase(t)
-	counter := startCounter(t, database.URLAs(crdb.NodeRole, database.Name, home))
+	counter := startCounter(t, database.URLAs(store.NodeRole, database.Name, home))
 	// These two proxies only make the TLS connections. The server's certificate was issued later than morning, so it is not
 	// valid yet by the bubble's clock.
 	adminURL := startCounter(t, database.URL(home)).URL
-	operatorURL := startCounter(t, database.URLAs(crdb.OperatorRole, database.Name, home)).URL
+	operatorURL := startCounter(t, database.URLAs(store.OperatorRole, database.Name, home)).URL
 
 	major, _, _ := strings.Cut(database.Version, ".")
 	m := &meter{counter: counter, statements: make(map[string]string)}
@@ -97,8 +97,8 @@ func count(t *testing.T) *meter {
 			m.admin = connect(t, adminURL)
 			seedTwins(t, m.admin, operatorURL)
 			// A scan of a table that is small here would add the same rows to both companies, and so hide a difference.
-			execute(t, m.admin, `ALTER ROLE `+crdb.NodeRole+` SET enable_seqscan = off`)
-			execute(t, m.admin, `ALTER ROLE `+crdb.NodeRole+` SET jit = off`)
+			execute(t, m.admin, `ALTER ROLE `+store.NodeRole+` SET enable_seqscan = off`)
+			execute(t, m.admin, `ALTER ROLE `+store.NodeRole+` SET jit = off`)
 			compareTwins(t, m, startNode(t, counter.URL))
 		})
 	})

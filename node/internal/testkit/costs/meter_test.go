@@ -10,7 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/statements"
 	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 )
@@ -99,7 +99,7 @@ func countAllocations(do func()) int64 {
 // statements. It adds hits and reads, so it does not matter which pages were in PostgreSQL's cache.
 func (m *meter) readStatistics(t *testing.T) cost {
 	list, _ := m.admin.Query(t.Context(), `SELECT calls, rows, shared_blks_hit + shared_blks_read, query FROM pg_stat_statements
-		WHERE userid = $1::text::regrole ORDER BY 3 DESC, 4`, crdb.NodeRole) // ForEachRow returns the error
+		WHERE userid = $1::text::regrole ORDER BY 3 DESC, 4`, store.NodeRole) // ForEachRow returns the error
 	counts := make(map[Unit]int64)
 	var text strings.Builder
 	text.WriteString(" calls   rows  buffers  statement\n")

@@ -14,7 +14,6 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
@@ -25,6 +24,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
@@ -37,8 +37,8 @@ import (
 type node struct {
 	http.Handler
 	settings  config.Node
-	telemetry crdb.Deps
-	db        *crdb.DB
+	telemetry store.Deps
+	db        *store.DB
 	directory *region.Directory
 	cluster   *region.Cluster
 	folder    *fold.Folder
@@ -112,8 +112,8 @@ func defaultSettings(t *testing.T) (settings config.Node) {
 }
 
 // newTelemetry keeps metrics and samples no trace, like a node without an exporter. Warnings appear in the test's output.
-func newTelemetry(t *testing.T) crdb.Deps {
-	return crdb.Deps{
+func newTelemetry(t *testing.T) store.Deps {
+	return store.Deps{
 		Log:    slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn})),
 		Meter:  sdkmetric.NewMeterProvider(sdkmetric.WithReader(sdkmetric.NewManualReader())),
 		Tracer: sdktrace.NewTracerProvider(sdktrace.WithSampler(sdktrace.NeverSample())),
@@ -122,8 +122,8 @@ func newTelemetry(t *testing.T) crdb.Deps {
 
 // openStore opens one connection for each kind of work, because each connection has its own plans, and it would be left
 // to chance which of several runs a statement. The timeouts are long because PostgreSQL applies them in real time.
-func openStore(t *testing.T, url string, telemetry crdb.Deps) *crdb.DB {
-	db, err := crdb.Open(t.Context(), crdb.Config{
+func openStore(t *testing.T, url string, telemetry store.Deps) *store.DB {
+	db, err := store.Open(t.Context(), store.Config{
 		URL: url, Home: home, ConnectionsPerHome: 1, ReadConnections: 1, MoveConnections: 1,
 		ConnectTimeout: 10 * time.Minute, AttemptTimeout: 10 * time.Minute,
 	}, telemetry)
@@ -146,7 +146,7 @@ func (n *node) startDirectory(t *testing.T) {
 func (n *node) startFolder(t *testing.T) {
 	var err error
 	n.folder, err = fold.New(fold.DefaultConfig("visitor", "elsewhere"), fold.Deps{
-		Store: n.db, Present: crdb.Present{DB: n.db}, View: n.cluster.Snapshot, Homes: homes,
+		Store: n.db, Present: store.Present{DB: n.db}, View: n.cluster.Snapshot, Homes: homes,
 		Level: opengate.Open{}.Level, Busy: func(region.Name) float64 { return 0 },
 		Clock: time.Now, Log: n.telemetry.Log, Meter: n.telemetry.Meter, Tracer: n.telemetry.Tracer,
 	})

@@ -8,8 +8,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // populationFile is the benchmarks' population, so that the counts describe the same companies as their times. People are
@@ -64,11 +64,11 @@ func seed(t *testing.T, admin *pgx.Conn, operatorURL string) {
 	defer db.Close()
 	for company := range companies {
 		days := fold.Settlement{Home: home, Company: companyID(company), From: monthStart, To: today, Refold: true}
-		check(t, days.Run(t.Context(), crdb.Present{DB: db}))
+		check(t, days.Run(t.Context(), store.Present{DB: db}))
 	}
 	// This leaves the notes that a node renews each night for a large company.
 	nightly := fold.Settlement{Home: home, Company: companyID(0), From: monthStart, To: today}
-	check(t, nightly.Run(t.Context(), crdb.Present{DB: db}))
+	check(t, nightly.Run(t.Context(), store.Present{DB: db}))
 	if got, want := queryValue[int](t, admin, `SELECT count(*) FROM days`), people*(history+1); got != want {
 		t.Fatalf("the seed has %d days, want %d", got, want)
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/crdb"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -75,14 +75,14 @@ func executeEach(t *testing.T, admin *pgx.Conn, file string, args pgx.NamedArgs)
 	}
 }
 
-func (c twin) fold(t *testing.T, db *crdb.DB, only []string, from, to attendance.Date) {
+func (c twin) fold(t *testing.T, db *store.DB, only []string, from, to attendance.Date) {
 	days := fold.Settlement{Home: home, Company: c.id, Only: only, From: from, To: to, Refold: true}
-	check(t, days.Run(t.Context(), crdb.Present{DB: db}))
+	check(t, days.Run(t.Context(), store.Present{DB: db}))
 }
 
 // closeRuns closes each month before the previous one. After each closing some people turn out to have worked on a Saturday of
 // that month, which the next run pays as an adjustment.
-func (c twin) closeRuns(t *testing.T, admin *pgx.Conn, db *crdb.DB) {
+func (c twin) closeRuns(t *testing.T, admin *pgx.Conn, db *store.DB) {
 	var late []string
 	for _, person := range c.staff()[1:5] {
 		late = append(late, employeeID(person))

@@ -9,7 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/crdb"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -43,9 +43,9 @@ func TestPackagesShareOneServerAndOneMigration(t *testing.T) {
 	t.Setenv(cluster.ServerVariable, description)
 
 	var migrations atomic.Int64
-	migrate := func(ctx context.Context, url string, regions []string, log *slog.Logger) (crdb.Migrations, error) {
+	migrate := func(ctx context.Context, url string, regions []string, log *slog.Logger) (store.Migrations, error) {
 		migrations.Add(1)
-		return crdb.Migrate(ctx, url, regions, log)
+		return store.Migrate(ctx, url, regions, log)
 	}
 	copies := make([]*cluster.Database, 3)
 	var packages sync.WaitGroup
@@ -75,7 +75,7 @@ func TestPackagesShareOneServerAndOneMigration(t *testing.T) {
 		t.Errorf("another package sees %s of the first one's rows", got)
 	}
 
-	_, err = crdb.Migrate(t.Context(), run.URL(""), []string{"eu-west"}, slog.New(slog.DiscardHandler))
+	_, err = store.Migrate(t.Context(), run.URL(""), []string{"eu-west"}, slog.New(slog.DiscardHandler))
 	must(t, err)
 	const ownersAndRights = `SELECT concat_ws(' ', datdba::regrole, datacl, (SELECT string_agg(concat_ws(' ', relname, relowner::regrole, relacl), ', '
 		ORDER BY relname) FROM pg_class WHERE relnamespace = 'public'::regnamespace)) FROM pg_database WHERE datname = current_database()`

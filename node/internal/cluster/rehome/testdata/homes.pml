@@ -1,4 +1,4 @@
-// The fence, `company move` and `migrate-from`, as node/crdb implements them, for one company and one punch. The statements
+// The fence, `company move` and `migrate-from`, as node/internal/store implements them, for one company and one punch. The statements
 // treat every key alike, so one punch stands for all. model_test.go runs the searches. To read a counterexample:
 //
 //	spin -a homes.pml && cc -O1 -DSAFETY -o pan pan.c

@@ -1,0 +1,32 @@
+package store_test
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
+	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/standin"
+)
+
+func init() { store.NewAPI = newAPI }
+
+func newAPI(parts store.APIParts) (handler http.Handler, stop func(), err error) {
+	deps := standin.Deps()
+	deps.Store = parts.DB
+	deps.Imports = parts.DB
+	deps.Reader = parts.Reads
+	deps.Homes = standin.Homes(parts.Reads)
+	deps.Feed = parts.Feed
+	deps.SignIn = parts.SignIn
+	deps.Settle = parts.Settle
+	deps.Auth = parts.Auth
+	api, err := httpapi.New(httpapi.Config{
+		Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true, Tempo: tempo.ForTests(),
+	}, deps)
+	if err != nil {
+		return nil, nil, err
+	}
+	return api, api.Close, nil
+}

@@ -1,0 +1,158 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/go-json-experiment/json"
+
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
+)
+
+// Apply decides and stores a change, in one transaction under the company's lock. In one transaction it takes the company's
+// lock, loads the facts that the change needs, lets package change decide, and writes the plan with its entries for the feed
+// and the audit log. The lock keeps the facts valid until the commit, at the price that a company's changes and folds run
+// one at a time. A dry run returns the plan without writing it, and shows it to r.Observe.
+//
+// While the company moves to another region, the error is Unavailable.
+func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
+	needs, err := r.Needs(c)
+	if err != nil {
+		return nil, err
+	}
+	if err := db.permitChange(ctx, r, c); err != nil {
+		return nil, err
+	}
+	if c, err = db.withBankPayouts(ctx, r.Company, c); err != nil {
+		return nil, err
+	}
+	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
+		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
+			return err
+		}
+		if err := v.queueFeed(lock, plan.Feed); err != nil {
+			return err
+		}
+		return db.writePlan(ctx, v, r.By, plan)
+	}
+	err = db.withCompanyLock(ctx, controlLane.at(string(r.Home)), r.Company, apply)
+	if err == nil && r.DryRun && r.Observe != nil {
+		r.Observe(plan)
+	}
+	return plan, err
+}
+
+// permitChange asks the table of states for a change that no route has asked it for, such as a command's.
+func (db *DB) permitChange(ctx context.Context, r *change.Request, c change.Change) error {
+	if r.StatesAsked {
+		return nil
+	}
+	row, err := db.Company(ctx, r.Company)
+	if err != nil {
+		return err
+	}
+	// The company's lock refuses a moving company, and only it can tell the old home from the new.
+	states := slices.DeleteFunc(row.states(time.Now()), func(name state.Name) bool { return name == state.Moving })
+	switch c.(type) {
+	case change.Period, change.Roles:
+		return states.Check(state.Read)
+	}
+	return states.Check(state.Edit)
+}
+
+// decide loads the facts that a change needs, and returns its plan. If the decision asks for further facts, decide
+// loads them and tries again. The caller must hold the company's lock.
+func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, needs *change.Needs, c change.Change) (*change.Plan, error) {
+	l := factLoader{db: db, v: v, Facts: change.NewFacts()}
+	if u := db.upgrade.Load(); u != nil {
+		l.Unfinalized = u.FinalizedAt.IsZero()
+	}
+	if err := l.load(ctx, needs); err != nil {
+		return nil, err
+	}
+	for {
+		plan, err := change.Decide(r, l.Facts, c)
+		var hours *change.NeedsHours
+		var colleagues *change.NeedsColleagues
+		var balance *change.NeedsBalance
+		var leave *change.NeedsLeave
+		var rota *change.NeedsRota
+		var paidOut *change.NeedsPaidOut
+		switch {
+		case errors.As(err, &paidOut):
+			err = l.loadPaidOut(ctx)
+		case errors.As(err, &hours):
+			err = l.loadHours(ctx, hours)
+		case errors.As(err, &colleagues):
+			err = l.loadColleagues(ctx, *colleagues)
+		case errors.As(err, &balance):
+			err = l.loadBalance(ctx, balance)
+		case errors.As(err, &rota):
+			l.RotaLoaded = true
+			err = l.loadTimelines(ctx, rota.Spans)
+		case errors.As(err, &leave):
+			err = l.loadLeaveNear(ctx, leave)
+		default:
+			return plan, err
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+// writePlan stores a plan with its entries in the audit log.
+func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, plan *change.Plan) error {
+	if err := v.write(by, plan); err != nil {
+		return err
+	}
+	if err := v.writeWages(plan); err != nil {
+		return err
+	}
+	for _, roles := range plan.Grants {
+		if err := db.writeRoles(ctx, by, v, roles); err != nil {
+			return err
+		}
+	}
+	if err := v.followRoster(ctx, by, plan); err != nil {
+		return err
+	}
+	if err := v.summarize(ctx, by, plan.Log); err != nil {
+		return err
+	}
+	for _, entry := range plan.Audit {
+		document, encoded := entry.Document.(change.Encoded)
+		if !encoded {
+			text, err := json.Marshal(entry.Document, json.Deterministic(true))
+			if err != nil {
+				return err
+			}
+			document = change.Encoded(text)
+		}
+		if err := writeAudit(ctx, by, v.tx, v.home, v.company, audited{entry.Action, entry.Subject, string(document)}); err != nil {
+			return err
+		}
+	}
+	return v.record(ctx, by, plan.History)
+}
+
+// RulesVersion returns what If-Match is compared with in an import of settings or schedules.
+func (db *DB) RulesVersion(ctx context.Context, home, company string, kind roster.Kind, look board.Look) (string, error) {
+	l := factLoader{db: db}
+	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
+		l.v = v
+		l.Facts = change.NewFacts()
+		l.queueRules(kind == roster.Schedules, false)
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	return l.Version(kind), nil
+}

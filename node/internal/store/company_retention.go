@@ -1,0 +1,273 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// The bounds of a retention in months. A company without a retention keeps everything.
+const (
+	MinRetention = 13   // a punch that is up to a year late still counts: see punch.ReviewAfter
+	MaxRetention = 1200 // a century
+)
+
+// SetRetention sets the months for which a company keeps its dates. 0 means for ever. It deletes nothing.
+func (db *DB) SetRetention(ctx context.Context, by access.Actor, company string, months int) error {
+	if months != 0 && (months < MinRetention || months > MaxRetention) {
+		return punch.InvalidField("months", "must be %d to %d, or 0 for no limit, is %d", MinRetention, MaxRetention, months)
+	}
+	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		_, err := v.tx.Exec(ctx, `INSERT INTO erasures (crdb_region, company_id, employee_id, since, until, kept_from, months)
+			VALUES ($1::text::crdb_internal_region, $2, '', $3, $3, $4, $5)
+			ON CONFLICT (crdb_region, company_id, employee_id, since) DO UPDATE SET months = excluded.months`,
+			v.home, v.company, time.Time{}, attendance.MinDate.Time(), months)
+		if err != nil {
+			return err
+		}
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{
+			action: string(fold.ChangeRetention), subject: "(months)", document: fmt.Sprintf(`{"months":%d}`, months),
+		})
+	})
+}
+
+// Erasing returns the companies with a retention or an erasure, in the order of their ids. If some regions do not answer, it
+// returns the companies of the others with the error.
+func (db *DB) Erasing(ctx context.Context) (companies []string, err error) {
+	regions, err := db.Regions(ctx)
+	for _, name := range regions {
+		found, failed := db.sweepStrings(ctx, `SELECT DISTINCT company_id FROM erasures WHERE crdb_region = $1::text::crdb_internal_region`, name)
+		companies = append(companies, found...)
+		if failed != nil {
+			err = errors.Join(err, fmt.Errorf("region %s: %w", name, failed))
+		}
+	}
+	slices.Sort(companies)
+	return slices.Compact(companies), err // a moving company may be in two regions
+}
+
+// Retained is what a retention has done to a company, or would do.
+type Retained struct {
+	Months   int             // 0 for ever
+	KeptFrom attendance.Date // the first date that is left, if Months is not 0
+	Removed  Rows
+}
+
+// ApplyRetention removes what has expired at a company, and erased punches that a device has sent again. It finishes
+// erasures that were interrupted. It may itself be interrupted and run again. With dry it only counts what has expired.
+//
+// It first carries leave and flexitime balances forward, because they depend on days that are about to go. It then
+// records the first date that is kept, so that folds cannot write earlier dates again, and deletes the expired rows table
+// by table. Each batch holds the company's lock, so it delays folds but not punches.
+func (db *DB) ApplyRetention(ctx context.Context, by access.Actor, company string, today attendance.Date, dry bool) (r Retained, err error) {
+	r.Removed = Rows{}
+	if !dry {
+		if err := db.permit(ctx, company, state.Delete); err != nil {
+			return r, err
+		}
+		if r.Removed, err = db.finishErasures(ctx, company); err != nil {
+			return r, err
+		}
+		list, err := db.tombstones(ctx, company, true)
+		if err != nil {
+			return r, err
+		}
+		for i := range list {
+			n, err := db.removePunches(ctx, company, &list[i].punchedAs)
+			r.Removed["punches"] += n
+			if err != nil {
+				return r, err
+			}
+		}
+	}
+	if dry {
+		err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error {
+			if err := r.begin(ctx, v, today, dry); err != nil || r.Months == 0 {
+				return err
+			}
+			return r.count(ctx, v)
+		})
+		return r, err
+	}
+	if err := db.carryBalances(ctx, company, today); err != nil {
+		return r, fmt.Errorf("carry balances forward: %w", err)
+	}
+	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error { return r.begin(ctx, v, today, dry) })
+	if err != nil || r.Months == 0 {
+		return r, err
+	}
+	for _, t := range expiring() {
+		n, err := db.expire(ctx, company, t, r.KeptFrom)
+		r.Removed[t.name] += n
+		if err != nil {
+			return r, fmt.Errorf("table %s: %w", t.name, err)
+		}
+	}
+	if err := db.expireSessions(ctx, company, r.KeptFrom); err != nil {
+		return r, fmt.Errorf("table sessions: %w", err)
+	}
+	return r, db.expireLeavers(ctx, by, company, &r)
+}
+
+// begin computes the first date that is kept and, unless dry is set, records it so that folds no longer write earlier
+// dates. The date never moves backwards, because the earlier rows are already gone.
+func (r *Retained) begin(ctx context.Context, v *companyView, today attendance.Date, dry bool) error {
+	r.Months = 0
+	var before time.Time
+	rows, err := v.query(ctx, `SELECT e.months, e.kept_from FROM erasures AS e WHERE HERE(e) AND e.employee_id = ''`)
+	if err != nil {
+		return err
+	}
+	if _, err := pgx.ForEachRow(rows, []any{&r.Months, &before}, func() error { return nil }); err != nil || r.Months == 0 {
+		return err
+	}
+	periods, err := readPeriods(ctx, v)
+	if err != nil {
+		return err
+	}
+	r.KeptFrom = max(dateOf(before), fold.KeptFrom(today, r.Months, periods))
+	if dry || r.KeptFrom == dateOf(before) {
+		return nil
+	}
+	_, err = v.exec(ctx, `UPDATE erasures AS t SET kept_from = $4 WHERE HERE(t) AND t.employee_id = ''`, r.KeptFrom.Time())
+	return err
+}
+
+// leaversSQL finds employees who have left and who have no hours on any date that is kept. A back-dated departure turns
+// the later days into empty ones, which do not count as hours.
+const leaversSQL = `FROM employees AS e WHERE HERE(e) AND e.active_to < ` + older + `
+	AND NOT EXISTS (SELECT 1 FROM days AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.work_date >= $4::date
+		AND (d.status <> 'not_employed' OR d.punches > 0))
+	AND NOT EXISTS (SELECT 1 FROM adjustments AS a WHERE HERE(a) AND a.employee_id = e.employee_id AND a.work_date >= $4::date)`
+
+// expiring returns companyTables and one more entry, for the empty days of the employees that leaversSQL finds. Those
+// days would otherwise keep the employees' ids in the database.
+func expiring() []companyTable {
+	return slices.Concat(companyTables, []companyTable{{name: "days", key: "work_date, employee_id",
+		expired: `t.work_date >= $4::date AND t.employee_id IN (SELECT e.employee_id ` + leaversSQL + `)`}})
+}
+
+// count counts what has expired.
+func (r *Retained) count(ctx context.Context, v *companyView) error {
+	r.Removed = Rows{}
+	for _, t := range expiring() {
+		from := `FROM ` + t.name + ` AS t WHERE HERE(t) AND ` + t.expired
+		switch {
+		case t.name == "employees":
+			from = leaversSQL
+		case t.name == "seals":
+			from += expiredStatements
+		case t.expired == "":
+			continue
+		}
+		n, err := collect(ctx, v, pgx.RowTo[int], `SELECT count(*) `+from, r.KeptFrom.Time())
+		if err != nil {
+			return fmt.Errorf("table %s: %w", t.name, err)
+		}
+		r.Removed[t.name] += n[0]
+	}
+	return nil
+}
+
+// expire removes the expired rows of a table.
+func (db *DB) expire(ctx context.Context, company string, t companyTable, keptFrom attendance.Date) (total int, err error) {
+	switch {
+	case t.name == "seals":
+		return db.expireStatements(ctx, company, keptFrom)
+	case t.name == "changes":
+		return db.expireChanges(ctx, company, keptFrom)
+	case t.expired == "":
+		return 0, nil
+	}
+	sql := db.deleteBatchSQL(t, t.expired, `$5`)
+	for {
+		var n int
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
+			n, err = v.exec(ctx, sql, keptFrom.Time(), erasureBatch)
+			return err
+		})
+		total += n
+		if err != nil || n < erasureBatch {
+			return total, err
+		}
+	}
+}
+
+// expireLeavers removes the employees that leaversSQL finds from the roster, and then records the result of the whole
+// retention in the audit log.
+func (db *DB) expireLeavers(ctx context.Context, by access.Actor, company string, r *Retained) error {
+	for more := true; more; {
+		var done Rows
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+			list, err := collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id `+leaversSQL+` LIMIT $5`, r.KeptFrom.Time(), erasureBatch)
+			if more = len(list) > 0; err != nil || !more {
+				return err
+			}
+			done, err = removeRows(ctx, v, list...)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		r.Removed.add(done)
+	}
+	document, err := json.Marshal(map[string]any{"before": r.KeptFrom, "removed": r.Removed}, json.Deterministic(true))
+	if err != nil {
+		return err
+	}
+	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeRetention), subject: "(expired)", document: string(document)})
+	})
+}
+
+// expireChanges deletes the changes that were made before keptFrom. The last of them is not deleted but turned into a
+// retention change, which stands for all earlier numbers and tells consumers of the feed that these are gone.
+func (db *DB) expireChanges(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
+	for {
+		var n int
+		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
+			n = 0
+			var seq, last int64
+			var at time.Time
+			var later bool
+			rows, err := v.query(ctx, `SELECT t.seq, t.changed_at FROM changes AS t WHERE HERE(t) ORDER BY t.seq LIMIT $4`, erasureBatch)
+			if err != nil {
+				return err
+			}
+			if _, err := pgx.ForEachRow(rows, []any{&seq, &at}, func() error {
+				if later = later || !at.Before(keptFrom.Time()); !later {
+					n++
+					last = seq
+				}
+				return nil
+			}); err != nil || n <= 1 {
+				return err
+			}
+			document, err := retentionDocument(ctx, v, keptFrom.String(), last)
+			if err != nil {
+				return err
+			}
+			if _, err := v.exec(ctx, `DELETE FROM changes AS t WHERE HERE(t) AND t.seq < $4`, last); err != nil {
+				return err
+			}
+			_, err = v.exec(ctx, `UPDATE changes AS t SET kind = $5, employee_id = '', work_date = NULL, document = $6 WHERE HERE(t) AND t.seq = $4`,
+				last, string(fold.ChangeRetention), document)
+			return err
+		})
+		total += max(0, n-1)
+		if err != nil || n < erasureBatch {
+			return total, err
+		}
+	}
+}
