@@ -29,7 +29,7 @@ type homesWithStates struct {
 	directory *region.Directory
 }
 
-// KnownStates implements httpapi.Homes. The directory reads a suspension again after two seconds, so a company that
+// KnownStates implements api.Homes. The directory reads a suspension again after two seconds, so a company that
 // has been reopened is not refused for long.
 func (h homesWithStates) KnownStates(ctx context.Context, company string) state.Set {
 	known, _ := h.directory.Known(company)

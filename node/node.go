@@ -12,10 +12,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/cluster/console"
 	"github.com/punchclock/punchclock/node/internal/cluster/controls"
 	"github.com/punchclock/punchclock/node/internal/cluster/health"
@@ -105,7 +105,7 @@ type Node struct {
 	reporter  status.Reporter
 	console   *console.Console
 	figures   func() (*peerpb.FiguresResponse, error) // this node's metrics for the console
-	api       *httpapi.API
+	api       *api.API
 
 	replication status.ReplicationWatch
 	mail        atomic.Pointer[notify.Sender] // nil without --mail-server

@@ -66,7 +66,7 @@ var startOwnGoroutines = []string{
 func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if !matches([]string{"node/httpapi", "node/internal/store", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
+		if !matches([]string{"node/internal/api", "node/internal/store", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {
@@ -91,7 +91,7 @@ var notInHandlers = map[*regexp.Regexp]string{
 func TestHandlersOnlyTranslate(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if f.pkg != "node/httpapi" {
+		if f.pkg != "node/internal/api" {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 	"github.com/punchclock/punchclock/node/punch"
@@ -34,8 +34,8 @@ const maxFutureSkew = 2 * time.Minute
 // Service is the storage behind one or several nodes.
 type Service struct {
 	// Gate and Levels are those of the nodes. By default they let everything in.
-	Gate   httpapi.Gate
-	Levels httpapi.Levels
+	Gate   api.Gate
+	Levels api.Levels
 	// Work is called for each punch before it is stored. By default storing takes no time.
 	Work func()
 
@@ -131,7 +131,7 @@ func (s *Service) Handler(node string, clock func() time.Time) (http.Handler, er
 	deps.Auth = manager{}
 	deps.Cluster = cluster
 	deps.Clock = clock
-	api, err := httpapi.New(httpapi.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20}, deps)
+	api, err := api.New(api.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20}, deps)
 	return s.in(api), err
 }
 
@@ -161,7 +161,7 @@ func (r recorder) Record(_ context.Context, p punch.Punch) (punch.Receipt, error
 	return stored.Receipt, nil
 }
 
-// Find implements httpapi.Reader.
+// Find implements api.Reader.
 func (s *Service) Find(_ context.Context, key punch.Key) (punch.Receipt, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -171,7 +171,7 @@ func (s *Service) Find(_ context.Context, key punch.Key) (punch.Receipt, error) 
 	return punch.Receipt{}, punch.Errorf(punch.NotFound, "no such punch")
 }
 
-// List implements httpapi.Reader.
+// List implements api.Reader.
 func (s *Service) List(_ context.Context, q punch.Query) (found []punch.Receipt, _ error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -192,10 +192,10 @@ func (s *Service) List(_ context.Context, q punch.Query) (found []punch.Receipt,
 // manager accepts Token.
 type manager struct{}
 
-// CompanyHint implements httpapi.Authenticator.
+// CompanyHint implements api.Authenticator.
 func (manager) CompanyHint(string) string { return "" }
 
-// Verify implements httpapi.Authenticator.
+// Verify implements api.Authenticator.
 func (manager) Verify(_ context.Context, token string) (auth.Identity, error) {
 	if token != Token {
 		return auth.Identity{}, punch.Errorf(punch.Unauthenticated, "the token is invalid")

@@ -122,7 +122,7 @@ type Facts struct {
 	Headcount int
 	Claims    map[Claim][]string // the employees who hold each claim
 	// Members gives people's teams and sites in place of People. It is for facts that come from another implementation of
-	// httpapi.Timesheet, which cannot supply StoredPerson records.
+	// api.Timesheet, which cannot supply StoredPerson records.
 	Members map[string]board.Member
 
 	// Roles.

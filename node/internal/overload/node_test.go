@@ -182,7 +182,7 @@ func (n *node) release(refused bool) {
 	n.pool <- struct{}{}
 }
 
-// enter reads a request and asks whether it may enter, as package httpapi does.
+// enter reads a request and asks whether it may enter, as package api does.
 func (n *node) enter(class admission.Class, home region.Name, company string) (retryAfter time.Duration, ok bool) {
 	n.cpu.work(costOfRequest)
 	if retryAfter, ok = n.levels.Serves(class); !ok {

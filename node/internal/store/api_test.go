@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/punchclock/punchclock/node/httpapi"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
@@ -22,7 +22,7 @@ func newAPI(parts store.APIParts) (handler http.Handler, stop func(), err error)
 	deps.SignIn = parts.SignIn
 	deps.Settle = parts.Settle
 	deps.Auth = parts.Auth
-	api, err := httpapi.New(httpapi.Config{
+	api, err := api.New(api.Config{
 		Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true, Tempo: tempo.ForTests(),
 	}, deps)
 	if err != nil {

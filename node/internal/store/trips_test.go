@@ -136,7 +136,7 @@ func (a *tripsAPI) check(err error) {
 	}
 }
 
-// NewAPI makes the public API. Package httpapi imports this one, so only an external test file can import it: api_test.go sets the
+// NewAPI makes the public API. Package api imports this one, so only an external test file can import it: api_test.go sets the
 // variable.
 var NewAPI func(APIParts) (handler http.Handler, stop func(), err error)
 

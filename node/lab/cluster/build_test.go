@@ -38,7 +38,7 @@ func TestABuildTellsGoAboutItsSources(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, folder := range []string{".", "node/httpapi", "node/cmd/punchclock", "node/internal/store/schema/postgres", "region"} {
+	for _, folder := range []string{".", "node/internal/api", "node/cmd/punchclock", "node/internal/store/schema/postgres", "region"} {
 		if want := "open " + filepath.Join(root, folder) + "\n"; !strings.Contains(string(log), want) {
 			t.Errorf("the test's log lacks %q", want)
 		}

@@ -53,7 +53,7 @@ var leftOut = map[string]string{
 
 // writingRoutes returns the operations of the OpenAPI document apart from GET. A test of httpapi holds them equal to the routes.
 func writingRoutes(t *testing.T) (all []string) {
-	text, err := os.ReadFile("../../httpapi/openapi.yaml")
+	text, err := os.ReadFile("../../internal/api/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

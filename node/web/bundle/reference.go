@@ -22,7 +22,7 @@ import (
 // and because their descriptions may contain tables.
 
 const (
-	contractFile     = "node/httpapi/openapi.yaml"
+	contractFile     = "node/internal/api/openapi.yaml"
 	referenceAddress = "/help/api"
 	schemasAddress   = referenceAddress + "/schemas"
 )

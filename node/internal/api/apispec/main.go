@@ -1,5 +1,5 @@
 // Command apispec joins the parts of the OpenAPI document, one file for each area of the API, into the single file that
-// nodes serve. `go generate` runs it in node/httpapi, whose tests validate the result.
+// nodes serve. `go generate` runs it in node/internal/api, whose tests validate the result.
 package main
 
 import (

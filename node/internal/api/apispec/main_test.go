@@ -11,7 +11,7 @@ func TestCommittedDocumentIsJoinedFromTheParts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if committed, err := os.ReadFile("../../../httpapi/openapi.yaml"); err != nil || !bytes.Equal(committed, joined) {
-		t.Errorf("node/httpapi/openapi.yaml differs from its parts (%v): run make generate and commit it", err)
+	if committed, err := os.ReadFile("../openapi.yaml"); err != nil || !bytes.Equal(committed, joined) {
+		t.Errorf("node/internal/api/openapi.yaml differs from its parts (%v): run make generate and commit it", err)
 	}
 }

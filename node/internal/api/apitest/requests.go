@@ -20,7 +20,7 @@ import (
 // contractFile finds the OpenAPI document from the folder of any package under node.
 func contractFile() string {
 	folder, _ := os.Getwd() // loading the document reports a failure
-	return folder[:max(0, strings.LastIndex(folder, "/node/"))] + "/node/httpapi/openapi.yaml"
+	return folder[:max(0, strings.LastIndex(folder, "/node/"))] + "/node/internal/api/openapi.yaml"
 }
 
 var contract = sync.OnceValues(func() (routers.Router, error) {

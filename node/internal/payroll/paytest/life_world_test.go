@@ -16,8 +16,8 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
@@ -117,7 +117,7 @@ func (l *life) serve() {
 	deps.Settle = func(_ context.Context, days fold.Settlement, _ time.Duration) fold.Settled {
 		return fold.Settled{Done: days.Run(l.t.Context(), store.Present{DB: db}) == nil}
 	}
-	api, err := httpapi.New(httpapi.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
+	api, err := api.New(api.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
 	must(l.t, err)
 	l.t.Cleanup(api.Close)
 	server := httptest.NewServer(api)

@@ -57,7 +57,7 @@ func mustRead(tb testing.TB, text string, cfg Config) (punches []Punch, refused 
 
 // TestTheDerivedIDIsTheOneOfTheContract holds the test vector that openapi.yaml gives to integrators.
 func TestTheDerivedIDIsTheOneOfTheContract(t *testing.T) {
-	contract, err := os.ReadFile("../../../httpapi/openapi.yaml")
+	contract, err := os.ReadFile("../../api/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,10 +14,10 @@ import (
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/leavers"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/batcher"
@@ -74,7 +74,7 @@ func startNode(t *testing.T, databaseURL string) *node {
 	deps.Log = n.telemetry.Log
 	deps.Meter = n.telemetry.Meter
 	deps.Tracer = n.telemetry.Tracer
-	api, err := httpapi.New(httpapi.Config{
+	api, err := api.New(api.Config{
 		Node: self.Node, Region: home, PunchTimeout: n.settings.PunchTimeout, MaxBody: n.settings.Public.MaxBody,
 	}, deps)
 	check(t, err)

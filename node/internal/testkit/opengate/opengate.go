@@ -25,5 +25,5 @@ func (Open) Level() uint8 { return 0 }
 // UploadAfter never asks a device to wait.
 func (Open) UploadAfter(bool) time.Duration { return 0 }
 
-// Refuse implements the gate of package httpapi.
+// Refuse implements the gate of package api.
 func (Open) Refuse(admission.Class, string, int) time.Duration { return time.Second }

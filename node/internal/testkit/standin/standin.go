@@ -11,9 +11,9 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	tracenoop "go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/punchclock/punchclock/node/httpapi"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/api"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
@@ -26,9 +26,9 @@ import (
 
 // Deps returns the dependencies of a node that is healthy and idle, and knows of no leavers. The caller adds Auth and the parts
 // that its routes use, such as Recorder or Store. Until it also replaces Homes, reads of attendance respond with unavailable.
-func Deps() httpapi.Deps {
+func Deps() api.Deps {
 	never := func() bool { return false }
-	return httpapi.Deps{
+	return api.Deps{
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Contacts: idle{}, Pages: idle{},
 		Gate: opengate.Open{}, Levels: opengate.Open{}, Cluster: new(region.Cluster),
 		Corrected:   func(region.Name, string, *correction.Entry) {},
@@ -43,7 +43,7 @@ func Deps() httpapi.Deps {
 }
 
 // Homes finds the homes of companies as a node does, but knows none of their states.
-func Homes(reads dispatch.Reads) httpapi.Homes { return homes{reads, idle{}} }
+func Homes(reads dispatch.Reads) api.Homes { return homes{reads, idle{}} }
 
 type homes struct {
 	reads dispatch.Reads

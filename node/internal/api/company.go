@@ -1,0 +1,208 @@
+package api
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/zone"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+type wireCompany struct {
+	settings.Profile
+	Company   string             `json:"company"`
+	Zone      string             `json:"zone"`
+	Today     attendance.Date    `json:"today"`
+	WeekStart attendance.Weekday `json:"week_start"`
+
+	// The pages of employees and of managers who cannot read the settings need these.
+	OpenOnHolidays  bool              `json:"open_on_holidays,omitzero"`
+	DeductLunch     bool              `json:"deduct_lunch,omitzero"`
+	UsualLunch      *attendance.Lunch `json:"usual_lunch,omitzero"`
+	RatesByCalendar bool              `json:"rates_by_calendar,omitzero"`
+	StandardDay     int               `json:"standard_day_minutes,omitzero"`
+	LongestSession  int               `json:"longest_session_minutes"`
+	OutsideShift    bool              `json:"outside_shift,omitzero"` // in any version, because earlier days may still wait
+
+	wireOvertimeRequests
+
+	Costs bool `json:"costs,omitzero"` // the company has rates, and the caller may see costs
+
+	Workplace *attendance.Workplace `json:"workplace,omitzero"`
+}
+
+// wireOvertimeRequests has what the pages need of today's rules for overtime.
+type wireOvertimeRequests struct {
+	OvertimeRequests bool                     `json:"overtime_requests,omitzero"`
+	OnlyRequested    bool                     `json:"only_requested,omitzero"`
+	OvertimeBank     *attendance.OvertimeBank `json:"overtime_bank,omitzero"`
+}
+
+func (co *company) overtimeRequests(site string) wireOvertimeRequests {
+	settings := co.On(co.today())
+	rule := cmp.Or(settings.OutsideShift, &attendance.OutsideShift{})
+	return wireOvertimeRequests{rule.OvertimeRequests, rule.OnlyRequested, bank.RuleAt(&settings, site)}
+}
+
+// outline returns a copy of the workplace without the details that only readers of the settings may see, because
+// everybody may read the company.
+func outline(w *attendance.Workplace) *attendance.Workplace {
+	if w == nil {
+		return nil
+	}
+	shown := new(attendance.Workplace)
+	for _, s := range w.Sites {
+		shown.Sites = append(shown.Sites, attendance.Site{ID: s.ID, Name: s.Name, Zone: s.Zone, ClockIn: s.ClockIn, Retired: s.Retired})
+	}
+	for _, j := range w.Jobs {
+		j.PayCode = ""
+		shown.Jobs = append(shown.Jobs, j)
+	}
+	return shown
+}
+
+func (a *API) getCompany(c *call) (reply, error) {
+	p := c.parameters("fresh")
+	look := a.freshness(p)
+	if p.err != nil {
+		return reply{}, p.err
+	}
+	body, co, err := a.describeCompany(c, look)
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerEditable(body, co.age, change.CompanyVersion(body.Profile, co.Settings))
+}
+
+func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co company, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		if co, err = a.company(c, home, look); err != nil {
+			return err
+		}
+		settings := co.On(co.today())
+		w = wireCompany{
+			Company: c.caller.Company, Zone: settings.Zone, Today: co.today(), WeekStart: settings.WeekStart,
+			OpenOnHolidays: settings.OpenOnHolidays, DeductLunch: settings.DeductLunch,
+			UsualLunch: settings.UsualLunch, RatesByCalendar: settings.RatesByCalendar,
+			StandardDay: settings.StandardDayMinutes, LongestSession: settings.LongestSessionMinutes,
+			Workplace:    outline(settings.Workplace),
+			OutsideShift: slices.ContainsFunc(co.Settings, func(s attendance.Settings) bool { return s.OutsideShift != nil }),
+		}
+		w.wireOvertimeRequests = co.overtimeRequests("")
+		w.Profile, w.Costs, err = a.profileAndCosts(c, home, look)
+		return err
+	})
+	return w, co, err
+}
+
+type wireCompanyChange struct {
+	settings.ProfilePatch
+	SelfApproval    *bool               `json:"self_approval"`
+	OpenOnHolidays  *bool               `json:"open_on_holidays"`
+	RatesByCalendar *bool               `json:"rates_by_calendar"`
+	ApproveOvertime *bool               `json:"approve_overtime"`
+	Zone            *string             `json:"zone"`
+	Preset          *string             `json:"preset"`
+	WeekStart       *attendance.Weekday `json:"week_start"`
+	Workplace       *wireWorkplace      `json:"workplace"`
+}
+
+type wireWorkplace struct {
+	Sites []struct {
+		attendance.Site
+		Preset string `json:"preset"`
+	} `json:"sites"`
+	Jobs []attendance.Job `json:"jobs"`
+}
+
+// resolve gives the sites the rules of their presets.
+func (w *wireWorkplace) resolve() (*attendance.Workplace, error) {
+	if w == nil {
+		return nil, nil
+	}
+	workplace := &attendance.Workplace{Jobs: w.Jobs}
+	for i := range w.Sites {
+		site := w.Sites[i].Site
+		if name := w.Sites[i].Preset; name != "" {
+			preset, err := settings.FindPreset(name)
+			if err != nil {
+				return nil, punch.InvalidField(fmt.Sprintf("workplace.sites[%d].preset", i), "there is no preset %.64q; see GET /v1/presets", name)
+			}
+			rules := preset.Apply(attendance.Settings{Pay: site.Pay})
+			// Pay must not be nil, because that would make the site inherit the company's pay rules.
+			site.Pay = cmp.Or(rules.Pay, new(attendance.PayRules))
+			site.Limits = &rules.Limits
+		}
+		workplace.Sites = append(workplace.Sites, site)
+	}
+	probe := attendance.DefaultSettings("UTC")
+	probe.Workplace = workplace
+	return workplace, probe.Validate()
+}
+
+// settingsEdit validates the fields that belong to the attendance settings, and returns a function that applies them.
+func (w *wireCompanyChange) settingsEdit() (edit func(*attendance.Settings), err error) {
+	if w.Zone != nil {
+		if _, err := zone.Load(*w.Zone); err != nil {
+			return nil, punch.InvalidField("zone", "%s", err)
+		}
+	}
+	var preset settings.Preset
+	if w.Preset != nil {
+		preset, err = settings.FindPreset(*w.Preset)
+	}
+	return func(s *attendance.Settings) {
+		s.Zone = *cmp.Or(w.Zone, &s.Zone)
+		s.WeekStart = *cmp.Or(w.WeekStart, &s.WeekStart)
+		s.SelfApproval = *cmp.Or(w.SelfApproval, &s.SelfApproval)
+		s.OpenOnHolidays = *cmp.Or(w.OpenOnHolidays, &s.OpenOnHolidays)
+		s.RatesByCalendar = *cmp.Or(w.RatesByCalendar, &s.RatesByCalendar)
+		switch {
+		case w.ApproveOvertime == nil:
+		case *w.ApproveOvertime:
+			s.OutsideShift = cmp.Or(s.OutsideShift, &attendance.OutsideShift{FlagFromMinutes: 30, ShortLunch: true, StandardDay: true})
+		default:
+			s.OutsideShift = nil
+		}
+		if w.Preset != nil {
+			*s = preset.Apply(*s)
+		}
+	}, err
+}
+
+func (a *API) putCompany(c *call) (reply, error) {
+	var w wireCompanyChange
+	if err := c.parameters().err; err != nil {
+		return reply{}, err
+	}
+	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
+		return reply{}, err
+	}
+	if err := w.Validate(); err != nil {
+		return reply{}, err
+	}
+	edit, err := w.settingsEdit()
+	if err != nil {
+		return reply{}, err
+	}
+	workplace, err := w.Workplace.resolve()
+	if err != nil {
+		return reply{}, err
+	}
+
+	if _, err := a.apply(c, roster.Change{}, change.Company{Profile: w.ProfilePatch, Settings: edit, Workplace: workplace}); err != nil {
+		return reply{}, err
+	}
+	body, _, err := a.describeCompany(c, board.Look{Fresh: true})
+	if err != nil {
+		return reply{}, err
+	}
+	return c.answerChange(body, true)
+}

@@ -1,0 +1,152 @@
+package api
+
+import (
+	"net/http"
+	"slices"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/wages"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+type wireCosts struct {
+	From attendance.Date `json:"from"`
+	To   attendance.Date `json:"to"`
+	// Coverage is nil for a plan, which does not depend on punches.
+	Coverage *wireCoverage `json:"coverage,omitzero"`
+	*wages.Report
+}
+
+// costReader prices the people of a report.
+type costReader struct {
+	*reportReader
+	wages.Estimate
+	drafts bool
+}
+
+// costReport answers GET /v1/costs. The rota and the pay run ask it too, so that no other response has a cost.
+func (a *API) costReport(c *call) (reply, error) {
+	p := c.parameters("from", "to", "team", "teams", "sites", "except", "only", "drafts", "format", "fresh")
+	setup, err := a.wageSetup(c)
+	if err != nil {
+		return reply{}, err
+	}
+	if err := c.by().CheckCosts(setup.ManagersSeeCosts); err != nil {
+		return reply{}, err
+	}
+	only := p.choice("only", "planned", "actual")
+	asFile := p.choice("format", "json", "csv") == "csv"
+	r := &costReader{drafts: p.flag("drafts"), Estimate: wages.Estimate{Options: &setup.Options, Planned: only != "actual", Actual: only != "planned"}}
+	if r.drafts {
+		// A team's manager who is also payroll sees everybody's costs, but only the drafts of her team.
+		c.action = rights.SeeDrafts
+		p.fail(c.by().Check(c.action))
+	}
+	if r.reportReader, err = a.beginReport(c, p, r.Actual); err != nil {
+		return reply{}, err
+	}
+	if err := r.priceAll(c); err != nil {
+		return reply{}, err
+	}
+	body := wireCosts{From: r.From, To: r.To, Report: r.Report()}
+	if r.Actual {
+		body.Coverage = new(r.coverage())
+	}
+	if !asFile {
+		return c.answerDerived(body, r.company.age)
+	}
+	c.buf.Reset()
+	return reply{status: http.StatusOK, contentType: "text/csv; charset=utf-8", derived: true}, body.WriteCSV(c.buf)
+}
+
+// choice returns a parameter that is missing or one of two words.
+func (p *parameters) choice(name, one, other string) string {
+	text := p.text(name)
+	if !slices.Contains([]string{"", one, other}, text) {
+		p.fail(punch.InvalidField(name, "must be %s or %s", one, other))
+	}
+	return text
+}
+
+func (r *costReader) priceAll(c *call) error {
+	r.From = r.query.From
+	r.To = r.query.To
+	r.Today = r.company.today()
+	err := r.eachPage(c, func(page []timesheet.SummedPerson) error {
+		list := make([]board.Person, len(page))
+		for i := range page {
+			list[i] = page[i].Person
+		}
+		return r.price(c, list)
+	})
+	if err != nil {
+		return err
+	}
+	leavers, err := r.leavers(c)
+	if err != nil {
+		return err
+	}
+	return r.price(c, leavers)
+}
+
+func (r *costReader) price(c *call, list []board.Person) error {
+	if len(list) == 0 {
+		return nil
+	}
+	company := r.query.Company
+	return c.api.deps.Homes.AtHome(c.ctx, company, func(home string) error {
+		plans, rates, err := c.api.store.PlansAndRates(c.ctx, home, company, list, max(r.From-wages.Lead, attendance.MinDate), r.To)
+		if err != nil {
+			return err
+		}
+		rules, err := attendance.NewRules(plans.Rules)
+		for i := 0; err == nil && i < len(list); i++ {
+			member := &plans.Members[i]
+			if r.drafts {
+				member = member.Drafted()
+			}
+			id := list[i].Employee
+			err = r.Add(&wages.Worker{Person: &list[i], Payouts: r.run.Bank[id], Rates: rates[id], Timeline: member.Timeline}, rules)
+		}
+		return err
+	})
+}
+
+func (a *API) wageSetup(c *call) (setup wages.Setup, err error) {
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
+		setup, err = a.store.WageSetup(c.ctx, home, c.caller.Company)
+		return err
+	})
+	return setup, err
+}
+
+// showsCosts reports whether responses to the caller mention costs.
+func (c *call) showsCosts(setup *wages.Setup) bool {
+	return setup.InUse && c.by().SeesCosts(setup.ManagersSeeCosts)
+}
+
+// profileAndCosts reads the company's profile, and whether the caller's pages show costs.
+func (a *API) profileAndCosts(c *call, home string, look board.Look) (settings.Profile, bool, error) {
+	if !c.by().Can(rights.ReadCosts) {
+		profile, _, err := a.store.Profile(c.ctx, home, c.caller.Company, look)
+		return profile, false, err
+	}
+	profile, setup, err := a.store.ProfileAndWages(c.ctx, home, c.caller.Company, look)
+	return profile, c.showsCosts(&setup), err
+}
+
+// pricesOfPreview returns the options with which a preview shows costs to the caller, or nil if it shows none.
+func (a *API) pricesOfPreview(c *call) (options *wages.Options, err error) {
+	if !c.by().Can(rights.ReadCosts) {
+		return nil, nil
+	}
+	setup, err := a.wageSetup(c)
+	if err == nil && c.showsCosts(&setup) {
+		options = &setup.Options
+	}
+	return options, err
+}
