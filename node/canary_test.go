@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/canary"
+	"github.com/punchclock/punchclock/node/internal/device/canary"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/tracing"
 )

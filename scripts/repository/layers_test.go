@@ -114,7 +114,7 @@ var layers = []layer{
 		reason: "Where work is done does not depend on what the work is.",
 	},
 	{
-		name: devices, packages: []string{"node/client", "node/gateway", "node/canary"}, mayImport: []string{devices, "node/internal/punchfile/terminal"},
+		name: devices, packages: []string{"node/client", "node/internal/device/gateway", "node/internal/device/canary"}, mayImport: []string{devices, "node/internal/punchfile/terminal"},
 		reason: "A device reaches a node only through its API.",
 	},
 	{

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/canary"
+	"github.com/punchclock/punchclock/node/internal/device/canary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )

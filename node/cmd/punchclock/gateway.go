@@ -9,8 +9,8 @@ import (
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/gateway"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )

@@ -21,7 +21,7 @@ import (
 	"go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/client/clienttest"
-	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )

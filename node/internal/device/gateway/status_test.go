@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 	"github.com/punchclock/punchclock/tracing"
 )
 

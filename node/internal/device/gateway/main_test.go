@@ -18,7 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/client/clienttest"
-	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/canary"
 	"github.com/punchclock/punchclock/node/client/clienttest"
+	"github.com/punchclock/punchclock/node/internal/device/canary"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )

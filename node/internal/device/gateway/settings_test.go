@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/gateway"
+	"github.com/punchclock/punchclock/node/internal/device/gateway"
 )
 
 func TestSettingsNameTheirMistake(t *testing.T) {
