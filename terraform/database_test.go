@@ -14,7 +14,7 @@ import (
 )
 
 // TestTheDatabaseTakesItsSetup runs the statements of the first server's setup on a real cluster of three regions, twice,
-// as it will be there. The tests of node/backup run its commands for backups.
+// as it will be there. The tests of node/internal/install/backup run its commands for backups.
 func TestTheDatabaseTakesItsSetup(t *testing.T) {
 	longtest.Skip(t, "it starts three servers of CockroachDB")
 	t.Parallel()

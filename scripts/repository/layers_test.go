@@ -59,7 +59,7 @@ var layers = []layer{
 		packages: []string{"node/internal/testkit/...", "node/internal/api/apitest", "node/client/clienttest", "node/punch/punchtest"},
 	},
 	{
-		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/companies", "node/internal/firstrun/..."},
+		name: "the assembly", packages: []string{"node", "node/cmd/punchclock", "node/internal/install/companies", "node/internal/install/firstrun/..."},
 		mayImport: []string{
 			"the assembly", "the API", "the pages", "the store", connections, rules, calculation, punchPath, gate, cluster, devices,
 			"node/internal/access/auth", "region/...",
@@ -109,7 +109,7 @@ var layers = []layer{
 		name: cluster, mayImport: []string{cluster, "region/...", "node/internal/intake/peer/peerpb", "node/internal/access"},
 		packages: []string{
 			"node/internal/cluster/adminapi", "node/internal/cluster/console", "node/internal/cluster/controls", "node/internal/cluster/health", "node/internal/cluster/keyrotation",
-			"node/internal/cluster/rehome", "node/backup", "node/internal/cluster/routing/...",
+			"node/internal/cluster/rehome", "node/internal/install/backup", "node/internal/cluster/routing/...",
 		},
 		reason: "Where work is done does not depend on what the work is.",
 	},

@@ -54,7 +54,7 @@ var startOwnGoroutines = []string{
 	"node/internal/store/punch_warm.go",
 	"node/internal/access/leavers/watch.go",
 	"node/internal/access/signin/service.go",
-	"node/internal/firstrun/trial.go",
+	"node/internal/install/firstrun/trial.go",
 	"node/internal/notify/round.go",
 	"node/internal/cluster/routing/forward/links.go",
 	"node/internal/cluster/routing/forward/receiver.go",

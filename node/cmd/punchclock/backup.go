@@ -12,7 +12,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node"
-	"github.com/punchclock/punchclock/node/backup"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
 	"github.com/punchclock/punchclock/tracing"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/backup"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
-	"github.com/punchclock/punchclock/node/internal/firstrun/pgbackup"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/pgbackup"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/zone"

@@ -12,7 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/internal/text/names"

@@ -9,9 +9,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/punchclock/punchclock/node/companies"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/companies"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )

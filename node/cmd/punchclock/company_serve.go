@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/firstrun"
-	"github.com/punchclock/punchclock/node/internal/firstrun/signup"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/signup"
 )
 
 // signUpCommand is `punchclock company serve`.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/config"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"

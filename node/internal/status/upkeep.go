@@ -12,8 +12,8 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
-	"github.com/punchclock/punchclock/node/backup"
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/store"
 )
 

@@ -20,7 +20,7 @@ func TestParseAddress(t *testing.T) {
 
 func TestSettingsAreAddedOnce(t *testing.T) {
 	m, given := Machine{Folder: t.TempDir(), Service: true}, Settings{"public-url": "https://clock.example.com"}
-	packaged, err := os.ReadFile("../../../scripts/release/files/node.yaml")
+	packaged, err := os.ReadFile("../../../../scripts/release/files/node.yaml")
 	if err == nil {
 		err = os.WriteFile(m.File(), packaged, 0o600)
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 )
 
 var today = time.Date(2027, 6, 16, 3, 15, 0, 0, time.UTC)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/punchclock/punchclock/node/backup"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 

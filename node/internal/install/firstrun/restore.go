@@ -18,7 +18,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/backup"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
 )
 
 // Dump is a backup of PostgreSQL, as package pgbackup makes it.

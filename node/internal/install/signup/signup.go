@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"

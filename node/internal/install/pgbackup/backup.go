@@ -14,8 +14,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/backup"
-	"github.com/punchclock/punchclock/node/internal/firstrun"
+	"github.com/punchclock/punchclock/node/internal/install/backup"
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 )
 
 // The table controls has the times of the last good backup and copy, from which nodes report old backups. They take the lack
