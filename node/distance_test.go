@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 	"github.com/punchclock/punchclock/node/punch"
 )
 

@@ -50,7 +50,7 @@ var layers = []layer{
 		mayImport: []string{
 			lab, independent, devices, "the audit", "node/internal/cluster/adminapi", "node/internal/access/auth", "node/internal/config", "node/internal/access/enrol",
 			"node/internal/access/signin", "node/internal/store/compact", "node/internal/store/statements",
-			"node/internal/company/storedrules", "node/internal/testkit/sqlrelay", "tracing/monitoring",
+			"node/internal/company/storedrules", "node/lab/sqlrelay", "tracing/monitoring",
 		},
 		reason: "The lab sees a node from the outside, as a device or an operator does.",
 	},

@@ -8,10 +8,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -246,7 +246,7 @@ func TestLeaks(t *testing.T) {
 	}
 	db.Writer("us-east").Write(context.Background(), nil)
 	db.Close()
-	ofTheRelay := goleak.IgnoreAnyFunction("github.com/punchclock/punchclock/node/internal/testkit/sqlrelay.(*history).record")
+	ofTheRelay := goleak.IgnoreAnyFunction("github.com/punchclock/punchclock/node/lab/sqlrelay.(*history).record")
 	goleak.VerifyNone(t, before, ofTheRelay)
 }
 

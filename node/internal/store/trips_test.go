@@ -20,9 +20,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/routes"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )

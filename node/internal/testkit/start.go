@@ -7,8 +7,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 // skipUnlessKept leaves a test out of `make test`. Behind the relay it skips nothing, because scripts/test-relay passes

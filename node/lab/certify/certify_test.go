@@ -9,9 +9,9 @@ import (
 	"github.com/jackc/pgx/v5"
 	"go.uber.org/goleak"
 
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 // DatabaseName is the database that exists after the start.

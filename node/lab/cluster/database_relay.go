@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 // startRelay makes every URL of a single PostgreSQL server lead through the test relay, if a test has asked for one.

@@ -16,11 +16,11 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/testkit"
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
 	"github.com/punchclock/punchclock/node/lab/passkey"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 func TestAProofWithATokenBeginsItsSessionAtOnce(t *testing.T) {

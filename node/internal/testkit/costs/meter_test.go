@@ -12,7 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/statements"
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 // meter counts the costs of operations.

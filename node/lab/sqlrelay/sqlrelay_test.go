@@ -12,9 +12,9 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/testkit/sqlrelay"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
+	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
