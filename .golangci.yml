@@ -54,7 +54,7 @@ linters:
         logging:
           files:
             - "!**/region/gossip/**" # memberlist takes no other logger
-            - "!**/node/rehome/testserver_test.go" # it silences the logger that cockroach-go's test server uses
+            - "!**/rehome/testserver_test.go" # it silences the logger that cockroach-go's test server uses
           deny:
             - pkg: log$
               desc: use log/slog with the logger that is handed in

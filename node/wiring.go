@@ -438,7 +438,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	api, err := api.New(api.Config{
+	handler, err := api.New(api.Config{
 		Node: n.self.Node, Region: n.self.Region, PunchTimeout: n.cfg.PunchTimeout, MaxBody: n.cfg.Public.MaxBody,
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "", Tempo: n.tempo,
 	}, api.Deps{
@@ -454,17 +454,17 @@ func (n *Node) startPublic(ctx context.Context) error {
 		return err
 	}
 	n.closer.add("public API", 0, func(context.Context) error {
-		api.Close()
+		handler.Close()
 		return nil
 	})
-	n.receiver.Open(api)
+	n.receiver.Open(handler)
 	n.closer.add("forwarded requests", reserveForGossip, func(ctx context.Context) error {
 		n.receiver.Close(ctx)
 		return nil
 	})
 
 	server := &http.Server{
-		Handler:           api,
+		Handler:           handler,
 		TLSConfig:         n.certs.publicServer(),
 		ReadHeaderTimeout: listener.HeaderTimeout,
 		ReadTimeout:       30 * time.Second,                    // 1 MiB on a slow mobile network
@@ -479,7 +479,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.api = api
+	n.api = handler
 	n.publicAddr = l.Addr()
 	n.certs.public.Obtain()
 	return observeConnections(n.meter(), l)

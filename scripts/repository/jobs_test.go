@@ -36,7 +36,7 @@ func TestEveryBackgroundJobAsksTheTableOfStates(t *testing.T) {
 				continue
 			}
 			name := function.Name.Name
-			if calls(function, "timesheet.Owner") && name != "worksOn" {
+			if calls(function, "fold.Owner") && name != "worksOn" {
 				t.Errorf("%s: %s chooses companies without asking for their states. Use Node.worksOn.", f.at(function.Pos()), name)
 			}
 			isPart := function.Recv != nil && types.ExprString(function.Recv.List[0].Type) == "*Node" && strings.HasPrefix(name, "start")

@@ -48,25 +48,47 @@ func TestSleepingAndRecoveringAreWrittenOnce(t *testing.T) {
 	}
 }
 
-// startOwnGoroutines are the files behind the API that may start goroutines without a routine.Group, because those goroutines
+// startOwnGoroutines are the files that may start goroutines without a routine.Group, because those goroutines
 // work for the node and not for a request.
 var startOwnGoroutines = []string{
-	"node/internal/store/punch_warm.go",
+	"node/internal/access/auth/keycache.go",
+	"node/internal/access/auth/providers.go",
+	"node/internal/access/auth/sessions.go",
 	"node/internal/access/leavers/watch.go",
 	"node/internal/access/signin/service.go",
-	"node/internal/install/firstrun/trial.go",
-	"node/internal/notify/round.go",
+	"node/internal/cluster/console/console.go",
+	"node/internal/cluster/console/rounds.go",
+	"node/internal/cluster/controls/controls.go",
+	"node/internal/cluster/health/watcher.go",
+	"node/internal/cluster/rehome/region.go",
 	"node/internal/cluster/routing/forward/links.go",
 	"node/internal/cluster/routing/forward/receiver.go",
+	"node/internal/device/canary/canary.go",
+	"node/internal/device/gateway/gateway.go",
+	"node/internal/feed/feed.go",
+	"node/internal/feed/loop.go",
+	"node/internal/feed/pass.go",
+	"node/internal/feed/sender.go",
+	"node/internal/fold/folder.go",
+	"node/internal/install/firstrun/trial.go",
+	"node/internal/intake/batcher/batcher.go",
+	"node/internal/intake/dispatch/batchers.go",
+	"node/internal/intake/listener/listener.go",
+	"node/internal/intake/sources/write.go",
+	"node/internal/notify/round.go",
+	"node/internal/overload/admission/gate.go",
+	"node/internal/plumbing/certs/certs.go",
+	"node/internal/status/console.go",
 	"node/internal/store/dbconn/gateways.go",
 	"node/internal/store/dbconn/pool.go", // a statement may outlive its request, and calls routine.Safely itself
 	"node/internal/store/dbconn/primary.go",
+	"node/internal/store/punch_warm.go",
 }
 
 func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 	enterRoot(t)
 	for _, f := range nodeSources(t) {
-		if !matches([]string{"node/internal/api", "node/internal/store", "node/internal/people/roster", "node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
+		if !matches([]string{"node/internal/..."}, f.pkg) || slices.Contains(startOwnGoroutines, f.path) {
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {
@@ -81,7 +103,7 @@ func TestGoroutinesOfRequestsAreGuarded(t *testing.T) {
 	}
 }
 
-// notInHandlers are the expressions that only the adapter or package access may have, with the advice for their author.
+// notInHandlers are the expressions that only package access may have, with the advice for their author.
 var notInHandlers = map[*regexp.Regexp]string{
 	regexp.MustCompile(`^(punch\.Errorf\(|Code: )punch\.Forbidden`):                           "let package access refuse",
 	regexp.MustCompile(`^auth\.(Employee|Kiosk|Manager|Payroll|Operator|Owner)$`):             "ask package access, and not for a role",

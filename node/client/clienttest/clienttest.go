@@ -131,8 +131,8 @@ func (s *Service) Handler(node string, clock func() time.Time) (http.Handler, er
 	deps.Auth = manager{}
 	deps.Cluster = cluster
 	deps.Clock = clock
-	api, err := api.New(api.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20}, deps)
-	return s.in(api), err
+	handler, err := api.New(api.Config{Node: node, Region: "us-east", PunchTimeout: 10 * time.Second, MaxBody: 1 << 20}, deps)
+	return s.in(handler), err
 }
 
 // recorder is a Service as one node sees it.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 )
 
-//go:generate go run apispec
+//go:generate go run ./apispec
 
 //go:embed openapi.yaml
 var openapi []byte

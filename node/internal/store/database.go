@@ -89,7 +89,7 @@ func (c Config) Validate() error {
 		{"AttemptTimeout", int64(c.AttemptTimeout), 1},
 	} {
 		if field.value < field.minimum {
-			return fmt.Errorf("crdb: %s must be at least %d, is %d", field.name, field.minimum, field.value)
+			return fmt.Errorf("store: %s must be at least %d, is %d", field.name, field.minimum, field.value)
 		}
 	}
 	return nil

@@ -195,7 +195,7 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	return a
 }
 
-// routes returns the operations of the contract, which a test of httpapi holds equal to the routes.
+// routes returns the operations of the contract, which a test of package api holds equal to the routes.
 func (a *tripsAPI) routes() (*http.ServeMux, map[string]bool) {
 	contract, _ := a.serve(a.request("", "GET /openapi.yaml", ""))
 	mux, all, path := http.NewServeMux(), make(map[string]bool), ""

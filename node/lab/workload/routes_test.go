@@ -51,7 +51,7 @@ var leftOut = map[string]string{
 	"DELETE /v1/me/passkeys/{id}":                 needsPasskey,
 }
 
-// writingRoutes returns the operations of the OpenAPI document apart from GET. A test of httpapi holds them equal to the routes.
+// writingRoutes returns the operations of the OpenAPI document apart from GET. A test of package api holds them equal to the routes.
 func writingRoutes(t *testing.T) (all []string) {
 	text, err := os.ReadFile("../../internal/api/openapi.yaml")
 	if err != nil {

@@ -1,5 +1,5 @@
 // Package board defines the views of attendance that people read: the board of a date, days and timesheets. It also works
-// out up to which time they are complete. It does no I/O and derives no days: package store reads the rows, httpapi serves
+// out up to which time they are complete. It does no I/O and derives no days: package store reads the rows, package api serves
 // the requests, and attendance derives the days.
 package board
 

@@ -1,6 +1,6 @@
 // Package correction holds the rules for accepting corrections and the decisions about them: how a caller's text is read,
 // what is valid, which work dates are affected, and whether a repeated request is a replay or a conflict. It does no I/O.
-// Package change decides who may correct, crdb stores the result, and attendance applies it to a day.
+// Package change decides who may correct, store stores the result, and attendance applies it to a day.
 package correction
 
 import (

@@ -117,10 +117,10 @@ func (l *life) serve() {
 	deps.Settle = func(_ context.Context, days fold.Settlement, _ time.Duration) fold.Settled {
 		return fold.Settled{Done: days.Run(l.t.Context(), store.Present{DB: db}) == nil}
 	}
-	api, err := api.New(api.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
+	handler, err := api.New(api.Config{Node: "n", Region: l.home, PunchTimeout: time.Minute, MaxBody: 1 << 20}, deps)
 	must(l.t, err)
-	l.t.Cleanup(api.Close)
-	server := httptest.NewServer(api)
+	l.t.Cleanup(handler.Close)
+	server := httptest.NewServer(handler)
 	l.t.Cleanup(server.Close)
 	l.api = server.URL
 	l.keys = sealer.Keys()

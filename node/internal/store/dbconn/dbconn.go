@@ -1,6 +1,6 @@
 // Package dbconn manages the connections to the database: the pools of each gateway, the choice of a healthy gateway or
 // of PostgreSQL's primary, TLS, and the classification of errors. It knows no tables and retries no statements; package
-// crdb does both, and node/internal/store/DESIGN.md gives the reasons.
+// store does both, and node/internal/store/DESIGN.md gives the reasons.
 package dbconn
 
 import (

@@ -74,12 +74,12 @@ func startNode(t *testing.T, databaseURL string) *node {
 	deps.Log = n.telemetry.Log
 	deps.Meter = n.telemetry.Meter
 	deps.Tracer = n.telemetry.Tracer
-	api, err := api.New(api.Config{
+	handler, err := api.New(api.Config{
 		Node: self.Node, Region: home, PunchTimeout: n.settings.PunchTimeout, MaxBody: n.settings.Public.MaxBody,
 	}, deps)
 	check(t, err)
-	t.Cleanup(api.Close)
-	n.Handler = api
+	t.Cleanup(handler.Close)
+	n.Handler = handler
 	synctest.Wait()
 	return n
 }

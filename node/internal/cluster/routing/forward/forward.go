@@ -1,6 +1,6 @@
 // Package forward carries API requests to a node near their company's data, and implements both the sending and the
 // receiving end. A request makes one hop, over the peers' mutual TLS, on connections that carry no punches. The package
-// neither knows routes nor checks tokens: httpapi does both, on both nodes. DESIGN.md has the rules.
+// neither knows routes nor checks tokens: package api does both, on both nodes. DESIGN.md has the rules.
 package forward
 
 import (

@@ -154,7 +154,7 @@ type Item struct {
 	Job    string `protobuf:"bytes,21,opt,name=job,proto3" json:"job,omitempty"`
 	// The verdict and the distance, as the database stores them.
 	Place string `protobuf:"bytes,22,opt,name=place,proto3" json:"place,omitempty"`
-	// The holder of the credential that the entry node verified. An older release records the punch without it.
+	// The holder of the credential that the entry node verified.
 	SenderRole    string `protobuf:"bytes,100,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
 	SenderSubject string `protobuf:"bytes,101,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -972,7 +972,7 @@ const file_peer_proto_rawDesc = "" +
 	"\x06counts\x18\x02 \x03(\x04R\x06counts2\xab\x01\n" +
 	"\x04Peer\x12O\n" +
 	"\x06Record\x12!.punchclock.peer.v1.RecordRequest\x1a\".punchclock.peer.v1.RecordResponse\x12R\n" +
-	"\aFigures\x12\".punchclock.peer.v1.FiguresRequest\x1a#.punchclock.peer.v1.FiguresResponseB3Z1github.com/punchclock/punchclock/node/peer/peerpbb\x06proto3"
+	"\aFigures\x12\".punchclock.peer.v1.FiguresRequest\x1a#.punchclock.peer.v1.FiguresResponseBCZAgithub.com/punchclock/punchclock/node/internal/intake/peer/peerpbb\x06proto3"
 
 var (
 	file_peer_proto_rawDescOnce sync.Once
