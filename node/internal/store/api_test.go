@@ -22,11 +22,11 @@ func newAPI(parts store.APIParts) (handler http.Handler, stop func(), err error)
 	deps.SignIn = parts.SignIn
 	deps.Settle = parts.Settle
 	deps.Auth = parts.Auth
-	handler, err := api.New(api.Config{
+	served, err := api.New(api.Config{
 		Node: "n", Region: "us-east", PunchTimeout: time.Minute, MaxBody: 1 << 20, Mail: true, Tempo: tempo.ForTests(),
 	}, deps)
 	if err != nil {
 		return nil, nil, err
 	}
-	return handler, handler.Close, nil
+	return served, served.Close, nil
 }

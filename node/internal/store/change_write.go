@@ -30,9 +30,9 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 		err = cmp.Or(err, failed)
 		return cells{"document": string(text), "changed_by": by.Logged.Name}
 	}
-	rule := func(t *rosterTable, value any) cells {
+	rule := func(value any) cells {
 		r := document(value)
-		r["rules_version"] = storedrules.VersionOf(t.name, "", r["document"].(string))
+		r["rules_version"] = int64(storedrules.CurrentVersion)
 		return r
 	}
 	personal := func(k change.DayKey) []any { return []any{k.Employee, k.Date.Time(), k.Name} }
@@ -43,14 +43,14 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	save(v, badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
 		func(h *change.Holding) cells { return cells{"employee_id": h.Employee, "valid_to": orNull(h.To)} })
 	save(v, assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })
-	save(v, shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(shiftsTable, s) })
+	save(v, shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(s) })
 	save(v, absencesTable, p.Absences, personal, func(a *attendance.Absence) cells {
 		return cells{"kind": a.Kind, "part": string(a.Part), "minutes": orNull(int64(a.Minutes)), "standard": int64(a.Standard)}
 	})
 	save(v, calendarsTable, p.Holidays, named, func(h *attendance.Holiday) cells { return cells{"name": h.Name, "part": string(h.Part)} })
-	save(v, schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(schedulesTable, s) })
+	save(v, schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(s) })
 	save(v, settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} },
-		func(s *attendance.Settings) cells { return rule(settingsTable, s) })
+		func(s *attendance.Settings) cells { return rule(s) })
 
 	var requests []cells
 	for _, c := range p.Leave {
@@ -97,9 +97,9 @@ func (v *companyView) writeDocuments(p *change.Plan) {
 		name := c.Key.Name
 		text := string(*c.New)
 		if c.Key.Employee == "" {
-			v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.VersionOf(storedrules.CompanyDocuments, name, text))
+			v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.CurrentVersion)
 		} else {
-			v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, c.Key.Employee, name, text, storedrules.VersionOf(storedrules.EmployeeDocuments, name, text))
+			v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, c.Key.Employee, name, text, storedrules.CurrentVersion)
 		}
 	}
 }

@@ -58,7 +58,7 @@ func (v *companyView) putDocument(ctx context.Context, by access.Actor, name str
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.VersionOf(storedrules.CompanyDocuments, name, text))
+	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.CurrentVersion)
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}

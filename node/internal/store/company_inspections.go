@@ -84,7 +84,7 @@ func (v *companyView) putLinks(links *inspection.Links) error {
 	if err != nil {
 		return err
 	}
-	v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, inspectionsDocument, text, storedrules.VersionOf(storedrules.CompanyDocuments, inspectionsDocument, text))
+	v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, inspectionsDocument, text, storedrules.CurrentVersion)
 	return nil
 }
 

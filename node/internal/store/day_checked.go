@@ -204,12 +204,11 @@ func (p Present) SaveNotes(ctx context.Context, home, company string, notes chec
 	if err != nil {
 		return err
 	}
-	version := storedrules.VersionOf(storedrules.CompanyDocuments, notesDocument, string(document))
 	sql := p.dialect(withLookupJoins(saveNotesSQL), saveNotesSQL)
 	ctx, cancel := p.cfg.Tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
 	return p.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
-		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), version)
+		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), storedrules.CurrentVersion)
 	})
 }
 

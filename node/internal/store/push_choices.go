@@ -132,7 +132,7 @@ func (db *DB) EditPushChoice(ctx context.Context, by access.Actor, company, empl
 		if err != nil {
 			return err
 		}
-		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, pushDocument, string(text), storedrules.FirstVersion)
+		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, pushDocument, string(text), storedrules.CurrentVersion)
 		v.queueWatch()
 		return nil
 	})

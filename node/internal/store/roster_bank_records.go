@@ -107,7 +107,7 @@ func (v *companyView) queueDocumentsOfEmployees(name string, byEmployee map[stri
 		}
 		documents[i] = string(text)
 	}
-	v.queue(saveSubtotalsSQL, employees, documents, name, storedrules.FirstVersion)
+	v.queue(saveSubtotalsSQL, employees, documents, name, storedrules.CurrentVersion)
 	return nil
 }
 

@@ -34,7 +34,7 @@ func (v *companyView) putEmployeeDocument(ctx context.Context, by access.Actor, 
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.VersionOf(storedrules.EmployeeDocuments, name, text))
+	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.CurrentVersion)
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}
@@ -56,7 +56,7 @@ func saveDocuments[K, V any](v *companyView, list []change.Delta[K, V], place fu
 			return err
 		}
 		r["document"] = string(text)
-		r["rules_version"] = storedrules.VersionOf(storedrules.EmployeeDocuments, name, string(text))
+		r["rules_version"] = int64(storedrules.CurrentVersion)
 		put = append(put, r)
 	}
 	columns := []column{{"employee_id", "text", ""}, {"name", "text", ""}, {"document", "text", ""}, {"rules_version", "int8", ""}}

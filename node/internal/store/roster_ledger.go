@@ -57,7 +57,7 @@ func (v *companyView) putBalanceEntry(key change.EntryKey, e *ledger.Entry) erro
 func (v *companyView) queuePutEmployeeDocument(employee, name string, document any) error {
 	text, err := change.EncodeDocument(name, document)
 	if err == nil {
-		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.VersionOf(storedrules.EmployeeDocuments, name, text))
+		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.CurrentVersion)
 	}
 	return err
 }

@@ -142,7 +142,7 @@ func (v *companyView) writeWages(p *change.Plan) error {
 		if err != nil {
 			return err
 		}
-		v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, c.Key, text, storedrules.VersionOf(storedrules.CompanyDocuments, c.Key, text))
+		v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, c.Key, text, storedrules.CurrentVersion)
 	}
 	if err := saveDocuments(v, p.Wages, func(employee string) (string, string) { return employee, wages.Document }); err != nil {
 		return err

@@ -7,13 +7,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -110,29 +108,13 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 	})
 }
 
-func TestADocumentGetsTheLowestVersion(t *testing.T) {
+func TestDocumentsAreStoredWithTheCurrentVersion(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		c, settings := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
-		expect := func(where string, want int) {
-			t.Helper()
-			if got := s.count(`SELECT max(rules_version) FROM `+where+` AND company_id = $1`, c.Company); got != want {
-				t.Errorf("%s: version %d, want %d", where, got, want)
+		c, _ := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
+		for _, table := range []string{"settings", "schedules", "company_documents"} {
+			if got := s.count(`SELECT min(rules_version) FROM `+table+` WHERE company_id = $1`, c.Company); got != storedrules.CurrentVersion {
+				t.Errorf("%s: version %d, want %d", table, got, storedrules.CurrentVersion)
 			}
-		}
-		expect(`schedules WHERE schedule = 'split'`, 2)
-		expect(`schedules WHERE schedule <> 'split'`, 1)
-		expect(`company_documents WHERE name = '`+change.AllowancesDocument+`'`, 2)
-		for _, step := range []struct {
-			field   string
-			version int
-		}{{"holiday_hours", 2}, {"name", 1}} {
-			settings.DeductLunch = step.version == 2
-			s.must(errorOf(s.SaveSettings(s.ctx, c, []attendance.Settings{settings})))
-			expect(`settings WHERE true`, step.version)
-			s.must(errorOf(s.PutExportLayout(s.ctx, c.Company, "pay", &payroll.Layout{
-				Name: "Pay", Separator: ",", DecimalMark: ".", Columns: []payroll.Field{{Field: step.field, Label: "A"}},
-			})))
-			expect(`company_documents WHERE name = '`+change.LayoutsDocument+`'`, step.version)
 		}
 	})
 }

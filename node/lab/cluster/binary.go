@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -29,12 +27,4 @@ func FindBinary(named string) (string, error) {
 		return "", fmt.Errorf("--binary: no punchclock executable at %s and none on the PATH; `make build` builds it: %w", beside, err)
 	}
 	return path, nil
-}
-
-// CanSeal reports whether an executable accepts Config.Seals.
-func CanSeal(ctx context.Context, binary string) bool {
-	help := exec.CommandContext(ctx, binary, "node", "--help")
-	help.Env = inheritedEnv("PUNCHCLOCK_")
-	text, err := help.Output()
-	return err == nil && bytes.Contains(text, []byte("--seal-key-file"))
 }

@@ -46,7 +46,7 @@ type Config struct {
 	ExtraEnv func(*Node) []string
 	// ExtraFlags come after the cluster's own flags of every node, and override them.
 	ExtraFlags []string
-	// Seals gives the nodes a key for sealing pay periods, which no binary up to release 0.3 accepts.
+	// Seals gives the nodes a key for sealing pay periods.
 	Seals bool
 	// Proxies puts a Proxy between the nodes and each region's database.
 	Proxies bool

@@ -54,7 +54,7 @@ func (c *Up) Run(ctx context.Context, out io.Writer) (err error) {
 	}
 	env, err := c.Start(ctx, os.Stderr, func(cfg *cluster.Config) {
 		cfg.WithoutNodes = c.WithoutNodes
-		cfg.Seals = cafe != nil && cluster.CanSeal(ctx, cfg.Binary)
+		cfg.Seals = cafe != nil
 		traced(cfg)
 	})
 	if err != nil {

@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"os"
@@ -89,7 +90,7 @@ func upgradePages(t *testing.T, release, today string, canRollBack bool) {
 
 	anna.manager(t, "POST", "/v1/codes", map[string]string{"role": "employee", "subject": "e1043"}, &made)
 	var copied *keptStatement
-	if cluster.CanSeal(t.Context(), release) {
+	if canSeal(t.Context(), release) {
 		copied = w.keepStatement(t)
 	}
 	w.upgrade(t, today)
@@ -156,7 +157,7 @@ func releaseWorld(t *testing.T, binary string) *world {
 	setup := cluster.Setup{Engine: cluster.Postgres, NodesPerRegion: 1, CompaniesPerRegion: 1, Binary: binary}
 	env, err := setup.Start(t.Context(), t.Output(), func(c *cluster.Config) {
 		c.Regions = []string{"eu-west"}
-		c.Seals = cluster.CanSeal(t.Context(), binary)
+		c.Seals = canSeal(t.Context(), binary)
 		c.ExtraFlags = []string{"--overload-wait=1h"} // a busy machine would tell the pages to upload minutes later
 		// No load balancer has to notice that a node is stopping.
 		c.ExtraFlags = append(c.ExtraFlags, "--drain-delay=0s")
@@ -285,4 +286,12 @@ func (p *tab) keeps(old []map[string]any) {
 			}
 		}
 	}
+}
+
+// canSeal reports whether a release's executable accepts a key for seals, which those before 0.4 do not.
+func canSeal(ctx context.Context, binary string) bool {
+	help := exec.CommandContext(ctx, binary, "node", "--help")
+	help.Env = []string{} // the lab's variables are no settings of a node
+	text, err := help.Output()
+	return err == nil && bytes.Contains(text, []byte("--seal-key-file"))
 }

@@ -2,15 +2,11 @@ package storedrules_test
 
 import (
 	"encoding"
-	"maps"
 	"os"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
@@ -21,105 +17,60 @@ import (
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
-// members returns, for each JSON member of a type at any depth, a value in which only that member is set.
-func members(t reflect.Type, within ...reflect.Type) map[string]reflect.Value {
-	found, kind := make(map[string]reflect.Value), t.Kind()
-	add := func(path string, set func(reflect.Value)) {
-		found[path] = reflect.New(t).Elem()
-		set(found[path])
-	}
-	switch {
+// members returns the paths of all JSON members of a type. within has the types that enclose it.
+func members(t reflect.Type, within ...reflect.Type) (paths []string) {
+	switch kind := t.Kind(); {
 	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map:
-		for path, inner := range members(t.Elem(), within...) {
-			add(path, func(v reflect.Value) {
-				switch kind {
-				case reflect.Pointer:
-					v.Set(inner.Addr())
-				case reflect.Slice:
-					v.Set(reflect.Append(v, inner))
-				default:
-					v.Set(reflect.MakeMap(t))
-					v.SetMapIndex(reflect.ValueOf("key").Convert(t.Key()), inner)
-				}
-			})
-		}
-	case kind == reflect.Struct && !slices.Contains(within, t) && !t.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
-		for f := range t.Fields() {
-			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			if name == "-" || !f.IsExported() {
-				continue
-			}
-			if !f.Anonymous {
-				name = "." + name
-			}
-			for path, inner := range members(f.Type, append(within, t)...) {
-				add(name+path, func(v reflect.Value) { v.FieldByIndex(f.Index).Set(inner) })
-			}
-		}
-	default:
-		add("", func(v reflect.Value) {
-			switch {
-			case kind == reflect.Bool:
-				v.SetBool(true)
-			case kind == reflect.String:
-				v.SetString(`text with "next":{ and "deduct_lunch":true`)
-			case v.CanInt():
-				v.SetInt(1)
-			case v.CanUint():
-				v.SetUint(1)
-			case v.CanFloat():
-				v.SetFloat(1)
-			}
-		})
+		return members(t.Elem(), within...)
+	case kind != reflect.Struct || slices.Contains(within, t) || t.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
+		return []string{""}
 	}
-	return found
+	for f := range t.Fields() {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if name == "-" || !f.IsExported() {
+			continue
+		}
+		if !f.Anonymous {
+			name = "." + name
+		}
+		for _, path := range members(f.Type, append(within, t)...) {
+			paths = append(paths, name+path)
+		}
+	}
+	return paths
 }
 
-func TestEveryStoredMemberHasItsVersion(t *testing.T) {
+func TestStoredDocumentsHaveOnlyWhatThePreviousReleaseReads(t *testing.T) {
+	if storedrules.CurrentVersion != storedrules.PreviousVersion {
+		t.Errorf("every document is stored with version %d, which release %s refuses", storedrules.CurrentVersion, storedrules.PreviousRelease)
+	}
 	text, err := os.ReadFile("testdata/members.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	listed := make(map[string]int64)
+	listed := make(map[string]bool)
 	for line := range strings.Lines(string(text)) {
-		if number, path, _ := strings.Cut(strings.TrimSpace(line), " "); number != "#" {
-			if listed[path], err = strconv.ParseInt(number, 10, 64); err != nil {
-				t.Fatal(err)
-			}
+		if !strings.HasPrefix(line, "#") {
+			listed[strings.TrimSpace(line)] = true
 		}
 	}
-	for _, stored := range []struct {
-		table, name string
-		value       any
-	}{
-		{storedrules.Settings, "", attendance.Settings{}},
-		{storedrules.Schedules, "", attendance.Schedule{}},
-		{storedrules.Shifts, "", attendance.Shift{}},
-		{storedrules.CompanyDocuments, "leave_allowances", leave.Policy{}},
-		{storedrules.CompanyDocuments, "export_layouts", payroll.Layouts{}},
-		{storedrules.CompanyDocuments, "profile", settings.Profile{}},
-		{storedrules.EmployeeDocuments, "entry:", ledger.Entry{}},
-		{storedrules.EmployeeDocuments, "import:", undo.Record{}},
-		{storedrules.EmployeeDocuments, "leave_closing", leave.Closing{}},
-		{storedrules.EmployeeDocuments, "sign-off:", payroll.SignOff{}},
+	for name, document := range map[string]any{
+		"settings":                           attendance.Settings{},
+		"schedules":                          attendance.Schedule{},
+		"shifts":                             attendance.Shift{},
+		"company_documents/leave_allowances": leave.Policy{},
+		"company_documents/export_layouts":   payroll.Layouts{},
+		"company_documents/profile":          settings.Profile{},
+		"employee_documents/entry:":          ledger.Entry{},
+		"employee_documents/import:":         undo.Record{},
+		"employee_documents/leave_closing":   leave.Closing{},
+		"employee_documents/sign-off:":       payroll.SignOff{},
 	} {
-		all := members(reflect.TypeOf(stored.value))
-		for _, member := range slices.Sorted(maps.Keys(all)) {
-			if s, ok := reflect.TypeAssert[*attendance.Settings](all[member].Addr()); ok {
-				s.WeekStart = 1 // zero is no weekday
+		for _, member := range members(reflect.TypeOf(document)) {
+			if !listed[name+member] {
+				t.Errorf("%s is new. Release %s would refuse or misread it, so it needs a higher version.", name+member, storedrules.PreviousRelease)
 			}
-			text, err := json.Marshal(all[member].Interface())
-			if err != nil {
-				t.Fatalf("%s: %v", member, err)
-			}
-			path, got := strings.TrimSuffix(stored.table+"/"+stored.name, "/")+member, storedrules.VersionOf(stored.table, stored.name, string(text))
-			switch want, known := listed[path]; {
-			case !known:
-				t.Errorf("%s is new: add a feature for it, and list it in testdata/members.txt (it has version %d now)", path, got)
-			case got != want || got > storedrules.CurrentVersion:
-				t.Errorf("%s has version %d, want %d and at most Current; a new member needs omitzero and a feature: %s", path, got, want, text)
-			}
-			delete(listed, path)
+			delete(listed, name+member)
 		}
 	}
 	for path := range listed {
