@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/imports/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
@@ -184,22 +185,18 @@ func newLoop[T any](in *Import, toChange func([]T) change.Change, describe func(
 	return &tally.Loop[T]{
 		Tally:    &in.tally,
 		Describe: func(entries []T) string { return describe(entries[0]) },
-		Save: func(ctx context.Context, entries []T) ([]tally.Outcome, error) {
+		Save: func(ctx context.Context, entries []T) ([]roster.Outcome, error) {
 			plan, err := in.apply(ctx, toChange(entries))
 			if err != nil {
 				return nil, err
 			}
 			in.drafted = plan.Drafted
-			outcomes := make([]tally.Outcome, len(plan.Outcomes))
-			for i, o := range plan.Outcomes {
-				outcomes[i] = tally.Outcome{State: tally.State(o.State), Err: o.Err, Warning: o.Warning, Field: o.WarningField}
-			}
-			return outcomes, nil
+			return plan.Outcomes, nil
 		},
-		Stored: func(item tally.Item[T], o tally.Outcome) {
+		Stored: func(item tally.Item[T], o roster.Outcome) {
 			for _, line := range item.Lines {
 				if o.Warning != "" {
-					in.tally.Warn(o.Doubt(line, describe(item.Entries[0])))
+					in.tally.Warn(tally.DoubtOf(o, line, describe(item.Entries[0])))
 				}
 			}
 		},

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/tally"
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
@@ -311,9 +312,9 @@ func (s *shiftImport) newLoop() *tally.Loop[*plannedDate] {
 
 	// An empty cell counts as no row, but can still deserve a warning.
 	ofRows := loop.Stored
-	loop.Stored = func(item tally.Item[*plannedDate], o tally.Outcome) {
+	loop.Stored = func(item tally.Item[*plannedDate], o roster.Outcome) {
 		if day := item.Entries[0]; day.lines == nil && o.Warning != "" {
-			s.tally.Warn(o.Doubt(day.emptyLine, whose(day)))
+			s.tally.Warn(tally.DoubtOf(o, day.emptyLine, whose(day)))
 		}
 		ofRows(item, o)
 	}

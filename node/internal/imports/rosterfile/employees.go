@@ -7,7 +7,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/zone"
@@ -54,7 +53,7 @@ func (in Import) employee(r row) (e roster.Employee, err error) {
 
 // saveEmployees replaces the PINs by their hashes and stores the employees. A PIN that has not changed keeps its stored
 // hash, because a new salt would make its line count as changed.
-func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]tally.Outcome, error) {
+func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
 	var ids []string
 	for i := range list {
 		if list[i].PINHash.Set {

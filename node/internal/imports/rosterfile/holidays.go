@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -23,7 +22,7 @@ const maxListedHolidays = 400
 
 func (in Import) importHolidays(ctx context.Context, from source) (Result, error) {
 	var listed []attendance.Holiday
-	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]tally.Outcome, error) {
+	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
 		outcomes, err := saverOf[change.Holidays](in)(ctx, c, list)
 		for i, outcome := range outcomes {
 			if c.DryRun && outcome.Err == nil && !list[i].Remove && len(listed) < maxListedHolidays {

@@ -20,7 +20,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/internal/zone"
@@ -28,7 +27,7 @@ import (
 )
 
 // Columns are the columns of the tables. An entry in JSON has them as members.
-var Columns = map[roster.Kind]spreadsheet.Columns{
+var Columns = map[roster.Kind]ColumnSet{
 	roster.Employees: {Required: []string{"employee"}, Optional: []string{"name", "team", "zone", "active_from", "active_to", "pin",
 		"email", "employment_gaps", "flexitime_balance", "flexitime_from", "site", "jobs", "site_from", "postings"}},
 	roster.Badges:      {Required: []string{"badge", "employee"}, Optional: []string{"from", "to", "remove"}},
@@ -183,7 +182,7 @@ func (m members) Field(name string) string { return strings.TrimSpace(m[name]) }
 
 // readMembers decodes a JSON entry. It applies the same limits as to a row of a table, so it rejects oversized entries,
 // unknown members and control characters.
-func readMembers(entry jsontext.Value, columns spreadsheet.Columns) (m members, err error) {
+func readMembers(entry jsontext.Value, columns ColumnSet) (m members, err error) {
 	if len(entry) > table.MaxRowBytes {
 		return nil, punch.Errorf(punch.Invalid, "an entry must have at most %d bytes", table.MaxRowBytes)
 	}

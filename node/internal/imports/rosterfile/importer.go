@@ -51,7 +51,7 @@ func one[T any](parse func(row) (T, error)) func(row) ([]T, error) {
 }
 
 // saver stores a batch of entries.
-type saver[T any] func(context.Context, roster.Change, []T) ([]tally.Outcome, error)
+type saver[T any] func(context.Context, roster.Change, []T) ([]roster.Outcome, error)
 
 func importRows[T any](ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string, save saver[T]) (Result, error) {
 	i := &importer[T]{Import: in, from: from, parse: parse, key: key, seen: make(map[digest]int32)}
@@ -59,7 +59,7 @@ func importRows[T any](ctx context.Context, in Import, from source, parse func(r
 	i.unknown = make(map[reference]string)
 	i.loop = tally.Loop[T]{
 		Tally:    &tally.Tally{Unit: from.unit, DryRun: in.Change.DryRun},
-		Save:     func(ctx context.Context, entries []T) ([]tally.Outcome, error) { return i.save(ctx, entries, save) },
+		Save:     func(ctx context.Context, entries []T) ([]roster.Outcome, error) { return i.save(ctx, entries, save) },
 		Describe: func(entries []T) string { return describe(&entries[0], len(entries), in.Zone) },
 		Stored:   i.warnOf,
 	}
@@ -187,7 +187,7 @@ func repeated(entry any, unit string, first int) error {
 }
 
 // save stores a batch, and says in an error which lines it concerns.
-func (i *importer[T]) save(ctx context.Context, entries []T, save saver[T]) ([]tally.Outcome, error) {
+func (i *importer[T]) save(ctx context.Context, entries []T, save saver[T]) ([]roster.Outcome, error) {
 	batch := i.loop.Batch()
 	first := batch[0].Lines[0]
 	if err := i.findUnknown(ctx, entries); err != nil {

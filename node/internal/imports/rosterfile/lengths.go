@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
@@ -49,7 +48,7 @@ func (c *lengthCheck) parse(r row) ([]roster.Absence, error) {
 	return list, nil
 }
 
-func (c *lengthCheck) save(ctx context.Context, how roster.Change, list []roster.Absence) ([]tally.Outcome, error) {
+func (c *lengthCheck) save(ctx context.Context, how roster.Change, list []roster.Absence) ([]roster.Outcome, error) {
 	defer clear(c.stated)
 	var firsts []int
 	var stretches []ledger.Stretch
@@ -80,7 +79,7 @@ func (c *lengthCheck) save(ctx context.Context, how roster.Change, list []roster
 			o := &outcomes[firsts[n]]
 			difference := fmt.Sprintf("says %.4g days, but its dates cover %v of the person's working days, and those count%s", stated.days, counted[n], stated.advice)
 			o.Warning = strings.TrimSuffix(difference+"; it also "+o.Warning, "; it also ")
-			o.Field = "days"
+			o.WarningField = "days"
 			o.Days = gap
 		}
 	}

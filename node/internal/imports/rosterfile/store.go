@@ -5,7 +5,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -57,15 +56,11 @@ type batch[T any] interface {
 
 // saverOf returns the function that stores entries as a change of the type B.
 func saverOf[B batch[T], T any](in Import) saver[T] {
-	return func(ctx context.Context, how roster.Change, entries []T) ([]tally.Outcome, error) {
+	return func(ctx context.Context, how roster.Change, entries []T) ([]roster.Outcome, error) {
 		plan, err := in.Apply(ctx, how, B(entries))
 		if err != nil {
 			return nil, err
 		}
-		list := make([]tally.Outcome, len(plan.Outcomes))
-		for i, o := range plan.Outcomes {
-			list[i] = tally.Outcome{State: tally.State(o.State), Err: o.Err, Warning: o.Warning, Field: o.WarningField}
-		}
-		return list, nil
+		return plan.Outcomes, nil
 	}
 }

@@ -121,7 +121,7 @@ func (i *importer[T]) noteUnknown(kind roster.Kind, missing []string) {
 }
 
 // warnOf adds the warnings about a line that is stored.
-func (i *importer[T]) warnOf(item tally.Item[T], o tally.Outcome) {
+func (i *importer[T]) warnOf(item tally.Item[T], o roster.Outcome) {
 	line := item.Lines[0]
 	for _, r := range referencesOf(&item.Entries[0]) {
 		suggestion, unknown := i.unknown[r]
@@ -136,7 +136,7 @@ func (i *importer[T]) warnOf(item tally.Item[T], o tally.Outcome) {
 		i.warn(Warning{Number: line, Field: text.field, Detail: detail, Suggestion: suggestion})
 	}
 	if o.Warning != "" {
-		i.loop.Warn(o.Doubt(line, "this entry"))
+		i.loop.Warn(tally.DoubtOf(o, line, "this entry"))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
@@ -20,25 +21,6 @@ const (
 	// maxPlanned bounds the changes that a dry run describes. The counts cover all of them.
 	maxPlanned = 100
 )
-
-// State is what an entry did. Its values are those of roster.State.
-type State int
-
-// The states.
-const (
-	Unchanged State = iota
-	Created
-	Changed
-)
-
-// Outcome is what became of an entry.
-type Outcome struct {
-	State State
-	Err   error
-	// Warning says what to look at in an entry that is stored, and Field names its cause.
-	Warning, Field string
-	Days           float64 // of leave, that the warning puts in doubt
-}
 
 // Line is a line that was refused or skipped.
 type Line struct {
@@ -107,11 +89,11 @@ type Item[T any] struct {
 type Loop[T any] struct {
 	*Tally
 	// Save returns an outcome for each entry.
-	Save func(ctx context.Context, entries []T) ([]Outcome, error)
+	Save func(ctx context.Context, entries []T) ([]roster.Outcome, error)
 	// Describe shows an item as it was understood.
 	Describe func(entries []T) string
 	// Stored is called for each item that was not refused, and adds its warnings.
-	Stored func(item Item[T], o Outcome)
+	Stored func(item Item[T], o roster.Outcome)
 
 	items   []Item[T]
 	entries []T
@@ -147,11 +129,11 @@ func (l *Loop[T]) Flush(ctx context.Context) error {
 	return nil
 }
 
-func merge(outcomes []Outcome) Outcome {
+func merge(outcomes []roster.Outcome) roster.Outcome {
 	o := outcomes[0]
 	for _, other := range outcomes[1:] {
 		if other.State != o.State {
-			o.State = Changed
+			o.State = roster.Changed
 		}
 		o.Err = cmp.Or(o.Err, other.Err)
 		o.Warning = cmp.Or(o.Warning, other.Warning)
@@ -159,7 +141,7 @@ func merge(outcomes []Outcome) Outcome {
 	return o
 }
 
-func (l *Loop[T]) count(item Item[T], o Outcome) {
+func (l *Loop[T]) count(item Item[T], o roster.Outcome) {
 	if o.Err != nil {
 		for _, line := range item.Lines {
 			l.Refuse(line, o.Err)
@@ -168,23 +150,23 @@ func (l *Loop[T]) count(item Item[T], o Outcome) {
 	}
 	verb := "changed"
 	switch o.State {
-	case Created:
+	case roster.Created:
 		l.Created += len(item.Lines)
 		verb = "created"
-	case Changed:
+	case roster.Changed:
 		l.Changed += len(item.Lines)
 	default:
 		l.Unchanged += len(item.Lines)
 	}
 	l.Stored(item, o)
 	for _, line := range item.Lines {
-		if l.DryRun && o.State != Unchanged && len(l.Planned) < maxPlanned {
+		if l.DryRun && o.State != roster.Unchanged && len(l.Planned) < maxPlanned {
 			l.Planned = append(l.Planned, fmt.Sprintf("%s %d would be %s: %s", l.Unit, line, verb, l.Describe(item.Entries)))
 		}
 	}
 }
 
-// Doubt returns the warning of an outcome for a line. subject begins its sentence.
-func (o *Outcome) Doubt(line int, subject string) Warning {
-	return Warning{Warning: table.Warning{Line: line, Code: table.Code(cmp.Or(o.Field, "date")), Days: o.Days, Message: subject + " " + o.Warning}}
+// DoubtOf returns the warning of an outcome for a line. subject begins its sentence.
+func DoubtOf(o roster.Outcome, line int, subject string) Warning {
+	return Warning{Warning: table.Warning{Line: line, Code: table.Code(cmp.Or(o.WarningField, "date")), Days: o.Days, Message: subject + " " + o.Warning}}
 }

@@ -101,6 +101,8 @@ type Outcome struct {
 	Warning string
 	// WarningField is the field that the warning is about, if not the date.
 	WarningField string
+	// Days are the days of leave that the warning puts in doubt.
+	Days float64
 }
 
 // Cell is an optional value of an entry. If Set is false, the stored value stays as it is.

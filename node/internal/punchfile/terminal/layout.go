@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 )
 
 // USBColumns is the order in which terminals write ATTLOG files to a USB stick. The skipped column is the terminal's number.
@@ -22,7 +21,7 @@ var ErrAmbiguous = errors.New("the file does not show which column is the state"
 // line. Unreadable lines are no evidence either way; a Reader refuses them later. DESIGN.md explains the rules.
 func DetectColumns(file io.Reader) ([]string, error) {
 	var s survey
-	lines := spreadsheet.NewLines(file)
+	lines := NewLines(file)
 	for {
 		text, err := lines.Next()
 		switch {

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -137,7 +136,7 @@ type attlogShape struct {
 }
 
 func shapeOf(file *io.SectionReader) (s attlogShape) {
-	for lines := spreadsheet.NewLines(fromStart(file)); !s.coded && lines.Number() <= MaxFileLines; {
+	for lines := NewLines(fromStart(file)); !s.coded && lines.Number() <= MaxFileLines; {
 		text, err := lines.Next()
 		if err != nil && !errors.Is(err, table.ErrLongLine) {
 			break

@@ -13,7 +13,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/internal/table/spreadsheet"
 	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -83,7 +82,7 @@ func (c *Config) Validate() error {
 // which takes about 40 bytes of memory for each line.
 type Reader struct {
 	cfg   Config
-	lines *spreadsheet.Lines // of an ATTLOG file
+	lines *Lines             // of an ATTLOG file
 	table *punchTable        // of a table
 	seen  map[punch.ID]int32 // how many lines had each event, by its id with a Counter of 0
 	count int
@@ -110,7 +109,7 @@ func NewReader(file io.Reader, cfg Config) (*Reader, error) {
 		}
 		return Open(context.Background(), io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), cfg, table.Options{})
 	}
-	return &Reader{cfg: cfg, lines: spreadsheet.NewLines(file), seen: make(map[punch.ID]int32)}, nil
+	return &Reader{cfg: cfg, lines: NewLines(file), seen: make(map[punch.ID]int32)}, nil
 }
 
 // Lines returns how many lines were read: all but empty ones and the header.
