@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // TestMain gives this host an old table of time zones: Mexico City changes its clocks there as Chicago does. No day may
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 }
 
 func writeOldTable(dir string) error {
-	data, err := zonetable.BuiltIn().Data("America/Chicago")
+	data, err := zone.BuiltIn().Data("America/Chicago")
 	if err != nil {
 		return err
 	}

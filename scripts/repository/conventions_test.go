@@ -103,7 +103,7 @@ func TestPackagesWithGoroutinesLookForLeaks(t *testing.T) {
 func TestTimeZonesHaveOneSource(t *testing.T) {
 	enterRoot(t)
 	for _, f := range sources(t) {
-		if f.pkg == "node/internal/zone" || f.pkg == "node/internal/zone/zonetable" {
+		if f.pkg == "node/internal/zone" {
 			continue
 		}
 		for _, spec := range f.ast.Imports {

@@ -13,7 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/notify"
 	"github.com/punchclock/punchclock/node/internal/status"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // doctorCommand is `punchclock doctor`. It takes the settings of `punchclock node`.
@@ -48,7 +48,7 @@ func (c *doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	default:
 		found = node.Examine(ctx, config.Node(c.Node), node.Deps{Log: slog.New(slog.DiscardHandler), Clock: time.Now})
 		found = append(found, examinePublicKey(&c.Node.Public)...)
-		found = append(found, examineZoneTable(zonetable.HostFolder))
+		found = append(found, examineZoneTable(zone.HostFolder))
 	}
 	var left error
 	for _, f := range found {

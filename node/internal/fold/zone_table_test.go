@@ -7,7 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -21,7 +21,7 @@ func TestAnOlderZoneTableLeavesAClosedRunAlone(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		older, err := rules.WithZones(zonetable.Of("2025c").Load)
+		older, err := rules.WithZones(zone.Of("2025c").Load)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/zone"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // Statement is the record of one person's pay period. It holds every input of the fold and the resulting hours, so that a
@@ -171,8 +170,8 @@ func (e *LogEntry) fold(rules *attendance.Rules, punches []attendance.Punch) (_ 
 		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: punches, Rostered: s.Plan.Rostered,
 		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings,
 	}
-	zones := zonetable.Of(s.ZoneVersion)
-	if zones != zonetable.Current() {
+	zones := zone.Of(s.ZoneVersion)
+	if zones != zone.Current() {
 		if rules, err = rules.WithZones(zones.Load); err != nil {
 			return nil, err
 		}
@@ -234,7 +233,7 @@ func (e *LogEntry) recompute() error {
 		return fmt.Errorf("%w: this release cannot use their rules: %w", ErrNotRecomputed, err)
 	}
 	err = otherHours(s, DaysOf(days), hoursOf(days))
-	if err != nil && s.ZoneVersion != zonetable.Of(s.ZoneVersion).Version {
+	if err != nil && s.ZoneVersion != zone.Of(s.ZoneVersion).Version {
 		return fmt.Errorf("%w: they need the time zone table %.20q, and with this release's table %s %w", ErrNotRecomputed, s.ZoneVersion, zone.Version(), err)
 	}
 	if s.FoldVersion < attendance.FoldVersion {

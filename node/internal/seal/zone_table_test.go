@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -25,7 +25,7 @@ func TestAStatementIsRecomputedWithItsOwnZoneTable(t *testing.T) {
 	e.From = date
 	e.To = date
 	e.SealedAt = (date + 20).Time()
-	days := attendance.Fold(timeline, must(must(s.Rules.compile()).WithZones(zonetable.Of("2025c").Load)), e.SealedAt)
+	days := attendance.Fold(timeline, must(must(s.Rules.compile()).WithZones(zone.Of("2025c").Load)), e.SealedAt)
 	s.Days = DaysOf(days)
 	s.Totals = hoursOf(days)
 

@@ -8,13 +8,11 @@ package zone
 
 import (
 	"time"
-
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // Version returns the release of the IANA time zone database in the table, such as 2026a.
-func Version() string { return zonetable.Current().Version }
+func Version() string { return Current().Version }
 
 // Load returns the location with exactly this name in the table, such as Europe/Berlin. Calls with the same name return
 // the same pointer, so locations can be compared with ==.
-func Load(name string) (*time.Location, error) { return zonetable.Current().Load(name) }
+func Load(name string) (*time.Location, error) { return Current().Load(name) }

@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
 )
 
 // TestMain gives this machine a false table of its own: Berlin has the rules of Tokyo there, and Mars/Base exists.
@@ -37,7 +35,7 @@ func TestMain(m *testing.M) {
 }
 
 func tzdata(name string) []byte {
-	data, err := zonetable.BuiltIn().Data(name)
+	data, err := BuiltIn().Data(name)
 	if err != nil {
 		panic(err)
 	}
@@ -86,10 +84,10 @@ func TestOnlyNamesOfTheTable(t *testing.T) {
 }
 
 func TestEveryZoneLoads(t *testing.T) {
-	if n := len(zonetable.Current().Names()); n < 500 {
+	if n := len(Current().Names()); n < 500 {
 		t.Fatalf("the table has only %d zones", n)
 	}
-	for _, name := range zonetable.Current().Names() {
+	for _, name := range Current().Names() {
 		loc, err := Load(name)
 		if err != nil || loc.String() != name {
 			t.Errorf("Load(%q) = %v, %v", name, loc, err)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -33,7 +33,7 @@ func (m *Move) Correction() attendance.Correction {
 // correction has removed or has given another time, and so also those that have been moved already.
 func Find(t attendance.Timeline, rules *attendance.Rules, now time.Time) ([]Move, error) {
 	days := attendance.Fold(t, rules, now)
-	tables := zonetable.Known()
+	tables := zone.Known()
 	var moves []Move
 	for _, p := range t.Punches {
 		shown := punch.ID(p.ID).Time().UTC()
@@ -42,14 +42,14 @@ func Find(t attendance.Timeline, rules *attendance.Rules, now time.Time) ([]Move
 			continue
 		}
 		name := days[date-t.From].Zone
-		current, err := zonetable.Current().Load(name)
+		current, err := zone.Current().Load(name)
 		if err != nil {
 			return nil, err
 		}
 		if shows(p.At.In(current), shown) {
 			continue
 		}
-		used := slices.IndexFunc(tables, func(table *zonetable.Table) bool {
+		used := slices.IndexFunc(tables, func(table *zone.Table) bool {
 			old, err := table.Load(name)
 			return err == nil && shows(p.At.In(old), shown)
 		})

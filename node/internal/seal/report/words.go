@@ -13,7 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/seal"
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -71,7 +71,7 @@ func newWording(e *seal.LogEntry) *wording {
 			name = s.Rules.Settings[i].Zone
 		}
 	}
-	if loaded, err := zonetable.Of(s.ZoneVersion).Load(cmp.Or(s.Plan.Zone, name)); err == nil {
+	if loaded, err := zone.Of(s.ZoneVersion).Load(cmp.Or(s.Plan.Zone, name)); err == nil {
 		w.zone = loaded
 	}
 	for i := range s.Days {

@@ -1,10 +1,4 @@
-// Package zonetable holds the releases of the IANA time zone database that a process knows. Package zone gives out the
-// locations of the current one, which is the newest.
-//
-// The folder tables has the release that is built in, and the releases that earlier versions of Punchclock had. Those are
-// needed to verify old seals, and to recognise the punches that were imported with them. To keep the binary small, an
-// older release has only the zones in which it differs from its successor. scripts/update-zones maintains the folder.
-package zonetable
+package zone
 
 import (
 	"archive/zip"
@@ -19,6 +13,10 @@ import (
 	"sync/atomic"
 	"time"
 )
+
+// The folder tables has the release that is built in, and the releases that earlier versions of Punchclock had. Those are
+// needed to verify old seals, and to recognise the punches that were imported with them. To keep the binary small, an
+// older release has only the zones in which it differs from its successor. scripts/update-zones maintains the folder.
 
 //go:embed tables/*.zip
 var archives embed.FS

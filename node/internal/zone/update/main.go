@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/punchclock/punchclock/node/internal/zone/zonetable"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 func main() {
@@ -26,8 +26,8 @@ func main() {
 }
 
 func update(out io.Writer, source, tables string) error {
-	previous := zonetable.BuiltIn()
-	next, err := zonetable.ReadFolder(source)
+	previous := zone.BuiltIn()
+	next, err := zone.ReadFolder(source)
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func firstDifference(a, b *time.Location) (since time.Time, differ bool) {
 }
 
 // write stores some zones of a table. The archive has no times, so the same zones always give the same file.
-func write(folder string, table *zonetable.Table, names []string) error {
+func write(folder string, table *zone.Table, names []string) error {
 	var file bytes.Buffer
 	archive := zip.NewWriter(&file)
 	for _, name := range names {

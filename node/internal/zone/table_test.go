@@ -1,4 +1,4 @@
-package zonetable
+package zone
 
 import (
 	"os"
