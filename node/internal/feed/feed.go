@@ -10,7 +10,6 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/time/rate"
 
-	"github.com/punchclock/punchclock/node/internal/feed/feedgap"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -146,10 +145,10 @@ func (f *Feed) Changes(ctx context.Context, company string, after int64, limit i
 		list, err = f.deps.Store.Changes(ctx, home, company, after, limit)
 		return err
 	})
-	if err != nil || len(list) == 0 || list[0].Kind != feedgap.Kind {
+	if err != nil || len(list) == 0 || list[0].Kind != GapKind {
 		return list, err
 	}
-	marker, err := feedgap.Parse(list[0].Document)
+	marker, err := ParseGap(list[0].Document)
 	if err != nil {
 		return nil, err
 	}

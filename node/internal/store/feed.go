@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed"
-	"github.com/punchclock/punchclock/node/internal/feed/feedgap"
 	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
@@ -79,8 +78,8 @@ func (db *DB) Changes(ctx context.Context, home, company string, after int64, li
 	if err != nil {
 		return nil, err
 	}
-	if len(list) > 0 && list[0].Kind == feedgap.Kind {
-		marker, err := feedgap.Parse(list[0].Document)
+	if len(list) > 0 && list[0].Kind == feed.GapKind {
+		marker, err := feed.ParseGap(list[0].Document)
 		if err != nil {
 			return nil, unreadable(err)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/feed/feedgap"
+	"github.com/punchclock/punchclock/node/internal/feed"
 )
 
 // feedRestoredControl names the row of the table controls that holds the time of the latest restore. Unlike
@@ -123,7 +123,7 @@ func writeRestoreMarkers(ctx context.Context, tx pgx.Tx, restored time.Time, cou
 		var homes, ids, documents []string
 		var numbers []int64
 		for _, c := range page {
-			marker, seq := feedgap.Restore(restored, c.Next)
+			marker, seq := feed.RestoreGap(restored, c.Next)
 			document, err := json.Marshal(marker)
 			if err != nil {
 				return err
@@ -133,7 +133,7 @@ func writeRestoreMarkers(ctx context.Context, tx pgx.Tx, restored time.Time, cou
 			numbers = append(numbers, seq)
 			documents = append(documents, string(document))
 		}
-		if _, err := tx.Exec(ctx, saveMarkersSQL, homes, ids, numbers, documents, feedgap.Kind); err != nil {
+		if _, err := tx.Exec(ctx, saveMarkersSQL, homes, ids, numbers, documents, feed.GapKind); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(ctx, passMarkersSQL, homes, ids, numbers); err != nil {
@@ -147,13 +147,13 @@ func writeRestoreMarkers(ctx context.Context, tx pgx.Tx, restored time.Time, cou
 // lost spans of the markers among them, so that a lost cursor is refused even after its restore has expired.
 func retentionDocument(ctx context.Context, v *companyView, before string, last int64) (string, error) {
 	replaced, err := collect(ctx, v, pgx.RowTo[string],
-		`SELECT t.document FROM changes AS t WHERE HERE(t) AND t.seq <= $4 AND t.kind = $5 ORDER BY t.seq`, last, feedgap.Kind)
+		`SELECT t.document FROM changes AS t WHERE HERE(t) AND t.seq <= $4 AND t.kind = $5 ORDER BY t.seq`, last, feed.GapKind)
 	if err != nil {
 		return "", err
 	}
-	marker := feedgap.Marker{Before: before}
+	marker := feed.Gap{Before: before}
 	for _, document := range replaced {
-		old, err := feedgap.Parse(document)
+		old, err := feed.ParseGap(document)
 		if err != nil {
 			return "", err
 		}
