@@ -2,11 +2,9 @@ package node
 
 import (
 	"context"
-	"time"
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -21,23 +19,6 @@ func (n *Node) worksOn(action state.Action) func(home, company string) bool {
 		known, _ := n.directory.Known(company)
 		return state.OfHome(known, n.clock()).May(action)
 	}
-}
-
-// homesWithStates lets the API ask for a company's states without a statement.
-type homesWithStates struct {
-	dispatch.Reads
-	directory *region.Directory
-}
-
-// KnownStates implements api.Homes. The directory reads a suspension again after two seconds, so a company that
-// has been reopened is not refused for long.
-func (h homesWithStates) KnownStates(ctx context.Context, company string) state.Set {
-	known, _ := h.directory.Known(company)
-	if known.Closed {
-		// A failure leaves the states empty, and the request then meets the same failure itself.
-		known, _ = h.directory.Home(ctx, company)
-	}
-	return state.OfHome(known, time.Now())
 }
 
 // runUntilStop runs a background job until the node stops.

@@ -88,7 +88,7 @@ func (n *Node) startOps(ctx context.Context) error {
 	}
 	// The parts that answer an operator start later. n.operators refuses every token until the node has started.
 	n.operators = operators{monitor: n.monitor, log: n.log}
-	n.figures = status.Lately(func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(n.telemetry.Metrics) })
+	n.figures = status.Figures(n.telemetry.Metrics)
 	n.console, err = console.New(console.DefaultConfig(), console.Deps{
 		Node: n.self.Node, Status: n.reporter.View, Members: n.members, Own: n.figures, Companies: n.reporter.StoredCompanies, Log: n.log,
 		Ask: func(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
@@ -443,7 +443,7 @@ func (n *Node) startPublic(ctx context.Context) error {
 		Secure: n.certs.public != nil, Origins: n.cfg.Public.Origins, Mail: n.cfg.Mail.Server != "", Tempo: n.tempo,
 	}, api.Deps{
 		Recorder: n.dispatch, Full: n.dispatch.Full, Reader: reads, Imports: n.db, Contacts: n.sources, ResendSince: n.db.ResendSince,
-		Store: n.db, Homes: homesWithStates{reads, n.directory}, Corrected: n.corrected(), Settle: n.folder.Settle, Feed: n.feed, Sealer: n.sealer,
+		Store: n.db, Homes: reads, Corrected: n.corrected(), Settle: n.folder.Settle, Feed: n.feed, Sealer: n.sealer,
 		Auth: n.verifier, Leavers: n.startLeavers(ctx, reads), Providers: n.providers, SignIn: n.signIn, Pages: pages,
 		Gate: n.gate, Swamped: n.gate.Swamped, Levels: n.levels, CallerLeft: listener.CallerLeft,
 		Cluster: n.cluster, Forwarder: n.forwarder, Withholds: n.placement.Withholds,

@@ -69,13 +69,11 @@ func (c *checkCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, rebuildTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 0)
+	ctx, db, done, err := c.beginFor(ctx, rebuildTimeout, 0)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	companies, after, err := c.companies(ctx, db)
 	if err != nil {
 		return err

@@ -79,13 +79,11 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, rebuildTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 1)
+	ctx, db, done, err := c.beginFor(ctx, rebuildTimeout, 1)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	home, err := db.Home(ctx, c.Company)
 	if err != nil {
 		return err
@@ -95,7 +93,7 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 
 	next := time.Now()
-	done, err := fold.Rebuild{
+	progress, err := fold.Rebuild{
 		Home: home.Region, Company: c.Company, From: from, To: to, After: c.After, Chunk: rebuildChunk(from, to), Clock: time.Now,
 		Pause: func(ctx context.Context, took time.Duration) error { return giveWay(ctx, db, home.Region, took) },
 		Progress: func(p fold.Progress) {
@@ -107,13 +105,13 @@ func (c *rebuildCommand) Run(ctx context.Context, out io.Writer) error {
 	}.Run(ctx, store.Present{DB: db})
 	if err != nil {
 		again := ""
-		if done.After != "" {
-			again = fmt.Sprintf("; to go on, run the same command with --after %q", done.After)
+		if progress.After != "" {
+			again = fmt.Sprintf("; to go on, run the same command with --after %q", progress.After)
 		}
-		return errors.Join(fmt.Errorf("rebuilt %d employees%s", done.Employees, again), err)
+		return errors.Join(fmt.Errorf("rebuilt %d employees%s", progress.Employees, again), err)
 	}
 	_, err = fmt.Fprintf(out, "company %s from %s to %s: %d employees, %d days changed, %d adjustments\n", c.Company, from, to,
-		done.Employees, done.Days, done.Adjustments)
+		progress.Employees, progress.Days, progress.Adjustments)
 	return err
 }
 

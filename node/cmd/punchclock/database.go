@@ -40,8 +40,13 @@ func (d *database) url() (string, error) {
 
 // begin opens the database and applies commandTimeout to the context. If it succeeds, the caller must call done.
 func (d *database) begin(ctx context.Context) (_ context.Context, db *store.DB, done func(), err error) {
-	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
-	if db, err = d.open(ctx, 0); err != nil {
+	return d.beginFor(ctx, commandTimeout, 0)
+}
+
+// beginFor is begin for a long command. moves is passed to open.
+func (d *database) beginFor(ctx context.Context, timeout time.Duration, moves int) (_ context.Context, db *store.DB, done func(), err error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	if db, err = d.open(ctx, moves); err != nil {
 		cancel()
 		return nil, nil, nil, err
 	}

@@ -45,13 +45,11 @@ func (c *forecastCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.MaxPunches < 1 || c.SplitRate <= 0 {
 		return errors.New("--max-punches and --split-rate must be more than 0")
 	}
-	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 1)
+	ctx, db, done, err := c.beginFor(ctx, commandTimeout, 1)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	regions, err := db.Regions(ctx)
 	if err != nil {
 		return err

@@ -29,13 +29,11 @@ const eraseTimeout = 24 * time.Hour
 
 // run opens the database for background work.
 func (c *privacy) run(ctx context.Context, do func(context.Context, *store.DB) error) error {
-	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 1)
+	ctx, db, done, err := c.beginFor(ctx, eraseTimeout, 1)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	return do(ctx, db)
 }
 

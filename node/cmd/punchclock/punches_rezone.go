@@ -36,13 +36,11 @@ func (c *rezoneCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, rebuildTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 1)
+	ctx, db, done, err := c.beginFor(ctx, rebuildTimeout, 1)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	home, err := db.Home(ctx, c.Company)
 	if err != nil {
 		return err

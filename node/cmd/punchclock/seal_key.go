@@ -74,13 +74,11 @@ func (c *sealKeyRevoke) Run(ctx context.Context, out io.Writer) error {
 	if !k.Signs() {
 		return errors.New("the file has no private key: run `punchclock seal-key add` first, and copy the file to every node")
 	}
-	ctx, cancel := context.WithTimeout(ctx, eraseTimeout)
-	defer cancel()
-	db, err := c.open(ctx, 1)
+	ctx, db, done, err := c.beginFor(ctx, eraseTimeout, 1)
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer done()
 	if err := countersignAll(ctx, db, k, out); err != nil {
 		return fmt.Errorf("%w; no key was revoked, so run the command again", err)
 	}

@@ -29,16 +29,15 @@ const (
 // shared pool could hand out a connection that was made for the operator.
 type owners struct {
 	sender *Sender
-	queue  webhooks.Queue
 	http   *http.Client
 	watch  *watch[webhooks.Active]
 }
 
-func (s *Sender) serveOwners(ctx context.Context, queue webhooks.Queue) {
-	o := &owners{sender: s, queue: queue, http: webhooks.NewClient(false, s.cfg.Timeout, workers, s.deps.FakeDialer)}
+func (s *Sender) serveOwners(ctx context.Context) {
+	o := &owners{sender: s, http: webhooks.NewClient(false, s.cfg.Timeout, workers, s.deps.FakeDialer)}
 	defer o.http.CloseIdleConnections()
 	o.watch = &watch[webhooks.Active]{
-		sender: s, news: queue.WebhookNews, read: queue.OwnersWebhooks,
+		sender: s, news: s.deps.Store.WebhookNews, read: s.deps.Store.OwnersWebhooks,
 		backlog: func(w *webhooks.Active) (string, bool) { return w.Company, w.Behind || w.Waiting || !w.TestAt.IsZero() },
 	}
 	rounds := &loop{sender: s, failure: "an owner's webhook was not served", list: o.list, slots: make(chan struct{}, ownersPasses)}
@@ -76,7 +75,7 @@ func (o *owners) serve(ctx context.Context, stored *webhooks.Active, p *pause) (
 	}
 	ctx, cancel := context.WithTimeout(ctx, o.sender.cfg.Timeout)
 	defer cancel()
-	return errors.Join(err, o.queue.SaveResults(ctx, stored, via.results))
+	return errors.Join(err, o.sender.deps.Store.SaveResults(ctx, stored, via.results))
 }
 
 // ownersCourier is the courier of one pass of an owner's webhook. Its attempts are not counted in the metrics, because an

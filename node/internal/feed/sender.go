@@ -145,7 +145,7 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 func (s *Sender) Start(ctx context.Context) error {
 	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
 	s.loops.Go(func() { s.operators.run(ctx) })
-	s.loops.Go(func() { s.serveOwners(ctx, s.deps.Store) })
+	s.loops.Go(func() { s.serveOwners(ctx) })
 	return nil
 }
 

@@ -96,9 +96,8 @@ func (w *watch[W]) refresh(ctx context.Context, home string, state *watched[W]) 
 
 // watchOperators returns the watch of the operator's webhooks.
 func (s *Sender) watchOperators() *watch[WebhookState] {
-	w := &watch[WebhookState]{sender: s}
-	w.backlog = func(w *WebhookState) (string, bool) { return w.Company, w.Waiting+w.Dead > 0 || !w.Oldest.IsZero() }
-	w.news = s.deps.Store.WebhookNews
-	w.read = s.deps.Store.OperatorsWebhooks
-	return w
+	return &watch[WebhookState]{
+		sender: s, news: s.deps.Store.WebhookNews, read: s.deps.Store.OperatorsWebhooks,
+		backlog: func(w *WebhookState) (string, bool) { return w.Company, w.Waiting+w.Dead > 0 || !w.Oldest.IsZero() },
+	}
 }

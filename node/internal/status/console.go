@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/cluster/console"
 	"github.com/punchclock/punchclock/node/internal/intake/peer/peerpb"
@@ -15,25 +17,11 @@ import (
 // figuresFor is how long this node's figures are cached. Consoles on several other nodes may poll them at the same time.
 const figuresFor = 500 * time.Millisecond
 
-// Lately wraps read in a cache that keeps a successful result for figuresFor.
-func Lately(read func() (*peerpb.FiguresResponse, error)) func() (*peerpb.FiguresResponse, error) {
-	var mu sync.Mutex // guards the variables below
-	var latest *peerpb.FiguresResponse
-	var at time.Time
-	return func() (*peerpb.FiguresResponse, error) {
-		mu.Lock()
-		defer mu.Unlock()
-		if latest != nil && time.Since(at) < figuresFor {
-			return latest, nil
-		}
-		figures, err := read()
-		if err != nil {
-			return nil, err
-		}
-		latest = figures
-		at = time.Now()
-		return latest, nil
-	}
+// Figures returns a function that reads this node's figures from its metrics, at most once in figuresFor.
+func Figures(metrics prometheus.Gatherer) func() (*peerpb.FiguresResponse, error) {
+	var latest cached[*peerpb.FiguresResponse]
+	read := func() (*peerpb.FiguresResponse, error) { return console.ReadFigures(metrics) }
+	return func() (*peerpb.FiguresResponse, error) { return latest.get(time.Now(), figuresFor, read) }
 }
 
 // StoredCompanies reads what the console shows from the database: companies, canaries and drills.

@@ -10,7 +10,7 @@ import (
 
 // refold returns what is left of the refold in all regions, or nil if nothing is.
 func (r *Reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
-	left, err := r.refolds.get(ctx, r.Clock(), r.Tempo.Poll(scannedAge), func(ctx context.Context) (refold.Progress, error) {
+	left, err := r.refolds.get(r.Clock(), r.Tempo.Poll(scannedAge), func() (refold.Progress, error) {
 		return r.DB.RefoldProgress(ctx, r.Regions.All())
 	})
 	if err != nil {

@@ -49,8 +49,8 @@ type Deps struct {
 type Reporter struct {
 	Deps
 	staffed  staffedRegions
-	refolds  scanned[refold.Progress]
-	overview scanned[state.Overview]
+	refolds  cached[refold.Progress]
+	overview cached[state.Overview]
 	upkeep   atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
 }
 
@@ -73,7 +73,7 @@ func (r *Reporter) Status(ctx context.Context) adminapi.Status {
 	}
 	if err == nil {
 		var overview state.Overview
-		overview, err = r.overview.get(ctx, r.Clock(), r.Tempo.Poll(scannedAge), func(ctx context.Context) (state.Overview, error) {
+		overview, err = r.overview.get(r.Clock(), r.Tempo.Poll(scannedAge), func() (state.Overview, error) {
 			return r.DB.StatesOverview(ctx, false)
 		})
 		s.Unreviewed = len(overview.Restored)

@@ -89,7 +89,7 @@ func markNewCompanies(ctx context.Context, tx pgx.Tx, created []feedCounter) err
 	for _, c := range created {
 		ids = append(ids, c.Company)
 	}
-	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), RestoreSource, since, restored, ids)
+	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), timesheet.RestoreSource, since, restored, ids)
 	return err
 }
 
@@ -121,7 +121,7 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("work out the time of the backup: %w", err)
 	}
 	since = since.Add(-commitMargin)
-	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), RestoreSource, since, found); err != nil {
+	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), timesheet.RestoreSource, since, found); err != nil {
 		return fmt.Errorf("mark totals as incomplete: %w", err)
 	}
 	// A device may not have answered the request of an earlier restore when this backup was made.
@@ -246,13 +246,6 @@ func (db *DB) ResendSince() string {
 	return since
 }
 
-// RestoreSource is the name of an artificial source that stands for the punches lost by restoring a backup.
-//
-// After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
-// for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
-// only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
-const RestoreSource = timesheet.RestoreSource
-
 // MaxResenders bounds Restore.Senders.
 const MaxResenders = 500
 
@@ -272,13 +265,13 @@ type Resender struct {
 	Punches int    `json:"punches"` // made before the restore and recorded after it
 }
 
-// Restore returns the zero value if the company does not wait for RestoreSource. It finds the progress of resending by
+// Restore returns the zero value if the company does not wait for timesheet.RestoreSource. It finds the progress of resending by
 // counting punches, so that recording a punch needs no extra read or write.
 func (db *DB) Restore(ctx context.Context, home, company string) (r Restore, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		r = Restore{} // discard the result of a failed attempt
 		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],
-			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, RestoreSource)
+			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, timesheet.RestoreSource)
 		if err != nil || len(spans) == 0 {
 			return err
 		}

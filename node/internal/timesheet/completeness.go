@@ -41,7 +41,11 @@ func CompleteUntil(c *board.Company, date attendance.Date, now time.Time) (board
 	return board.Complete(c.Sources, board.EndOf(date, settings, loc), now, silentAfter), loc
 }
 
-// RestoreSource is the name of the artificial source that stands for what a restore has lost.
+// RestoreSource is the name of the artificial source that stands for the punches lost by restoring a backup.
+//
+// After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
+// for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
+// only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
 const RestoreSource = "restored-backup"
 
 // MoveSource is the name of the artificial source that a company has while it moves to another region. It is not stored. No day

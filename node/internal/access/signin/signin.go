@@ -21,7 +21,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
-	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -33,7 +32,6 @@ const (
 	MailsPerDay    = 10
 	MaxCompanies   = 20 // of one address
 	maxPasskeys    = 10
-	MaxDevices     = credential.MaxSessions
 	mailGuesses    = 5
 	recoveryCodes  = 8
 )

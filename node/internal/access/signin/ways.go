@@ -185,7 +185,7 @@ func (w *OwnWays) NewDevice() (Session, error) {
 	own := slices.DeleteFunc(slices.Clone(w.Sessions), func(s Session) bool {
 		return s.lineage().Root != w.Root || (s.Token == "" && s.Proof != credential.ByOwnDevice)
 	})
-	if len(own) >= MaxDevices {
+	if len(own) >= credential.MaxSessions {
 		return Session{}, punch.Errorf(punch.Conflict, "you have %d devices and unused codes, which is the limit; sign one out first", len(own))
 	}
 	s := w.sessionFrom(w.Lineage)

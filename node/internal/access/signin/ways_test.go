@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -109,7 +110,7 @@ func TestWhoMayAddAWayIn(t *testing.T) {
 		"the provider is required": {laptop, func(w *WaysIn) { w.Policy.RequireProvider = true }, [4]punch.Code{no, no, no, no}},
 		"no longer an owner":       {laptop, func(w *WaysIn) { w.People[0].Grant = access.Grant{} }, [4]punch.Code{"", "", no, ""}},
 		"another address":          {laptop, func(w *WaysIn) { w.People[0].Email = "new@example.com" }, [4]punch.Code{"", "", "", punch.Conflict}},
-		"too many devices":         {laptop, func(w *WaysIn) { w.Sessions = slices.Repeat(w.Sessions[:1], MaxDevices) }, [4]punch.Code{full}},
+		"too many devices":         {laptop, func(w *WaysIn) { w.Sessions = slices.Repeat(w.Sessions[:1], credential.MaxSessions) }, [4]punch.Code{full}},
 		"too many passkeys":        {laptop, func(w *WaysIn) { w.Credentials = slices.Repeat(w.Credentials[:1], maxPasskeys) }, [4]punch.Code{"", full}},
 	} {
 		ways := olgasWays()

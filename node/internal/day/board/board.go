@@ -123,7 +123,7 @@ func (s *Source) CompleteUntil() time.Time {
 // to hold punches is never forgotten.
 const forgetAfter = 62 * 24 * time.Hour
 
-// restoreSource is store.RestoreSource, which stands for the punches that a restore has lost. Its LastContact is the
+// restoreSource is timesheet.RestoreSource, which stands for the punches that a restore has lost. Its LastContact is the
 // time of the backup, and its ReportedAt that of the restore.
 const restoreSource = "restored-backup"
 

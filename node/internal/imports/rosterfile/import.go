@@ -99,9 +99,9 @@ type Result struct {
 	Unchanged int
 	Refused   []Refusal
 	Warnings  []Warning
-	// MoreWarnings counts the warnings beyond MaxWarnings.
+	// MoreWarnings counts the warnings beyond tally.MaxWarnings.
 	MoreWarnings int
-	// Causes sums up all warnings, including those beyond MaxWarnings, by their Field.
+	// Causes sums up all warnings, including those beyond tally.MaxWarnings, by their Field.
 	Causes table.Causes
 	// Skipped are entries that need no import, such as a cancelled event.
 	Skipped []Refusal

@@ -14,9 +14,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
-// MaxWarnings bounds the warnings that a Result lists. Further ones are only counted.
-const MaxWarnings = tally.MaxWarnings
-
 // maxSuggestions bounds the unknown names of an import that get a suggestion, since each is compared with all known ones.
 const maxSuggestions = 100
 
@@ -77,7 +74,9 @@ func referencesOf(entry any) (list []reference) {
 func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
 	// The cache of unknown names is trimmed, because every line of a large file may have a different one. A name that is
 	// dropped is looked up again when it recurs.
-	maps.DeleteFunc(i.unknown, func(_ reference, suggestion string) bool { return suggestion == "" && len(i.unknown) > MaxWarnings })
+	maps.DeleteFunc(i.unknown, func(_ reference, suggestion string) bool {
+		return suggestion == "" && len(i.unknown) > tally.MaxWarnings
+	})
 	wanted := make(map[roster.Kind][]string)
 	for n := range batch {
 		for _, r := range referencesOf(&batch[n]) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -49,4 +50,16 @@ func (r Reads) List(ctx context.Context, q punch.Query) (list []punch.Receipt, e
 		return err
 	})
 	return list, err
+}
+
+// KnownStates returns the states of a company that the directory knows, so that the API needs no statement for them.
+// The directory reads a suspension again after two seconds, so a company that
+// has been reopened is not refused for long.
+func (r Reads) KnownStates(ctx context.Context, company string) state.Set {
+	known, _ := r.Directory.Known(company)
+	if known.Closed {
+		// A failure leaves the states empty, and the request then meets the same failure itself.
+		known, _ = r.Directory.Home(ctx, company)
+	}
+	return state.OfHome(known, time.Now())
 }

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"context"
 	"sync"
 	"time"
 )
@@ -10,14 +9,14 @@ import (
 // ask for a status every few seconds.
 const scannedAge = 10 * time.Second
 
-// scanned caches such a result. The zero value is ready for use.
-type scanned[T any] struct {
+// cached keeps the last successful result of a read. The zero value is ready for use.
+type cached[T any] struct {
 	mu     sync.Mutex // guards the fields below
 	value  T
 	readAt time.Time
 }
 
-func (s *scanned[T]) get(ctx context.Context, now time.Time, maxAge time.Duration, read func(context.Context) (T, error)) (T, error) {
+func (s *cached[T]) get(now time.Time, maxAge time.Duration, read func() (T, error)) (T, error) {
 	s.mu.Lock()
 	value := s.value
 	fresh := now.Sub(s.readAt) < maxAge
@@ -25,7 +24,7 @@ func (s *scanned[T]) get(ctx context.Context, now time.Time, maxAge time.Duratio
 	if fresh {
 		return value, nil
 	}
-	value, err := read(ctx)
+	value, err := read()
 	if err == nil {
 		s.mu.Lock()
 		s.value = value
