@@ -11,9 +11,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -240,14 +240,14 @@ func (c *allCompaniesCommand) Run(ctx context.Context, out io.Writer) error {
 	return nil
 }
 
-// stopWaiting retires timesheet.RestoreSource in every company, so that totals no longer wait for devices to resend.
+// stopWaiting retires board.RestoreSource in every company, so that totals no longer wait for devices to resend.
 func stopWaiting(ctx context.Context, by access.Actor, out io.Writer, db *store.DB) error {
 	companies, err := companiesWithData(ctx, db)
 	if err != nil {
 		return err
 	}
 	for _, company := range companies {
-		if err := db.RetireSource(ctx, by, company, timesheet.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
+		if err := db.RetireSource(ctx, by, company, board.RestoreSource, false); err != nil && punch.CodeOf(err) != punch.NotFound {
 			return fmt.Errorf("company %s: %w; run the command again", company, err)
 		}
 	}

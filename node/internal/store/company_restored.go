@@ -10,7 +10,6 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // restoredControl names the row of the table controls that marks a database as restored from a backup.
@@ -89,7 +88,7 @@ func markNewCompanies(ctx context.Context, tx pgx.Tx, created []feedCounter) err
 	for _, c := range created {
 		ids = append(ids, c.Company)
 	}
-	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), timesheet.RestoreSource, since, restored, ids)
+	_, err = tx.Exec(ctx, awaitRestoreSQL(`company_id = ANY ($4::text[])`), board.RestoreSource, since, restored, ids)
 	return err
 }
 
@@ -121,7 +120,7 @@ func askToResend(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("work out the time of the backup: %w", err)
 	}
 	since = since.Add(-commitMargin)
-	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), timesheet.RestoreSource, since, found); err != nil {
+	if _, err := tx.Exec(ctx, awaitRestoreSQL(notErased), board.RestoreSource, since, found); err != nil {
 		return fmt.Errorf("mark totals as incomplete: %w", err)
 	}
 	// A device may not have answered the request of an earlier restore when this backup was made.
@@ -265,13 +264,13 @@ type Resender struct {
 	Punches int    `json:"punches"` // made before the restore and recorded after it
 }
 
-// Restore returns the zero value if the company does not wait for timesheet.RestoreSource. It finds the progress of resending by
+// Restore returns the zero value if the company does not wait for board.RestoreSource. It finds the progress of resending by
 // counting punches, so that recording a punch needs no extra read or write.
 func (db *DB) Restore(ctx context.Context, home, company string) (r Restore, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		r = Restore{} // discard the result of a failed attempt
 		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],
-			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, timesheet.RestoreSource)
+			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, board.RestoreSource)
 		if err != nil || len(spans) == 0 {
 			return err
 		}

@@ -10,18 +10,17 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// queueMoveSource adds timesheet.MoveSource to a moving company's sources. It has been silent since the flip, which every release
+// queueMoveSource adds board.MoveSource to a moving company's sources. It has been silent since the flip, which every release
 // records in the audit log of the new home.
 func queueMoveSource(tx *dbconn.Tx, home, company string, sources *[]board.Source) {
 	var since time.Time
 	flipped := tx.Queue(`SELECT coalesce(max(done_at), now()) FROM audit
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND action = 'move'`, home, company)
 	forEach(flipped, []any{&since}, func() error {
-		*sources = append(*sources, board.Source{Name: timesheet.MoveSource, LastContact: since})
+		*sources = append(*sources, board.Source{Name: board.MoveSource, LastContact: since})
 		return nil
 	})
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -101,7 +101,7 @@ func (w *week) restore(operator *DB, path string) {
 	w.check(err)
 	meanwhile = append(meanwhile, w.readIfComplete(path)...)
 	w.punch("anna", punch.Out, lost)
-	w.check(operator.RetireSource(w.ctx, anOperator, w.id, timesheet.RestoreSource, false))
+	w.check(operator.RetireSource(w.ctx, anOperator, w.id, board.RestoreSource, false))
 	w.wantAmong(meanwhile, w.compare(path))
 	// Later companies of this database are to be as in one that was never restored.
 	w.exec(`DELETE FROM controls WHERE name <> $1`, upgradeControl)

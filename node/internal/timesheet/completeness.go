@@ -41,21 +41,10 @@ func CompleteUntil(c *board.Company, date attendance.Date, now time.Time) (board
 	return board.Complete(c.Sources, board.EndOf(date, settings, loc), now, silentAfter), loc
 }
 
-// RestoreSource is the name of the artificial source that stands for the punches lost by restoring a backup.
-//
-// After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
-// for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
-// only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
-const RestoreSource = "restored-backup"
-
-// MoveSource is the name of the artificial source that a company has while it moves to another region. It is not stored. No day
-// is folded during a move, so everything that waits for silent terminals must wait for the move too.
-const MoveSource = "company-move"
-
 // MovingSince returns when a company's move began, or zero if it is not moving.
 func MovingSince(c *board.Company) time.Time {
 	for i := range c.Sources {
-		if c.Sources[i].Name == MoveSource {
+		if c.Sources[i].Name == board.MoveSource {
 			return c.Sources[i].LastContact
 		}
 	}
@@ -69,7 +58,7 @@ func ClosedCompleteUntil(c *board.Company, date attendance.Date, closedAt, now t
 	end := board.EndOf(date, c.On(date), Location(c, "", date))
 	closed := *c
 	closed.Sources = slices.DeleteFunc(slices.Clone(c.Sources), func(s board.Source) bool {
-		return s.Name == MoveSource || (s.Name == RestoreSource && !s.CompleteUntil().Before(end) && closedAt.Before(s.CompleteUntil()))
+		return s.Name == board.MoveSource || (s.Name == board.RestoreSource && !s.CompleteUntil().Before(end) && closedAt.Before(s.CompleteUntil()))
 	})
 	return CompleteUntil(&closed, date, now)
 }

@@ -14,7 +14,7 @@ func TestARestoreLeavesOnlyPeriodsThatWereClosedBeforeItsBackupComplete(t *testi
 	for _, zone := range []string{"America/Los_Angeles", "Asia/Shanghai"} {
 		company := &board.Company{
 			Settings: []attendance.Settings{attendance.DefaultSettings(zone)},
-			Sources:  []board.Source{{Name: RestoreSource, LastContact: backup, ReportedAt: now}},
+			Sources:  []board.Source{{Name: board.RestoreSource, LastContact: backup, ReportedAt: now}},
 		}
 		before, after := attendance.DateOf(backup)-3, attendance.DateOf(backup)+1
 		if c, _ := CompleteUntil(company, before, now); c.Complete || len(c.Outstanding) != 1 {

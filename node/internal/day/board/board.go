@@ -123,16 +123,21 @@ func (s *Source) CompleteUntil() time.Time {
 // to hold punches is never forgotten.
 const forgetAfter = 62 * 24 * time.Hour
 
-// restoreSource is timesheet.RestoreSource, which stands for the punches that a restore has lost. Its LastContact is the
-// time of the backup, and its ReportedAt that of the restore.
-const restoreSource = "restored-backup"
+// RestoreSource is the name of the artificial source that stands for the punches lost by restoring a backup.
+//
+// After a restore, each company gets a source of this name that has been silent since the backup. Everything that waits
+// for silent terminals therefore waits for the lost punches too. Phones do not report when they have resent their punches, so
+// only a person can end the wait, by retiring the source. Like any silent source it is forgotten after two months.
+// Its LastContact is the time of the backup, and its ReportedAt that of the restore.
+const RestoreSource = "restored-backup"
 
-// moveSource is days.MoveSource, which stands for the days that are not folded while a company moves to another region.
-const moveSource = "company-move"
+// MoveSource is the name of the artificial source that a company has while it moves to another region. It is not stored. No day
+// is folded during a move, so everything that waits for silent terminals must wait for the move too.
+const MoveSource = "company-move"
 
 // Expected reports whether readers wait for the source at a time.
 func (s *Source) Expected(at time.Time) bool {
-	return s.Waiting > 0 || s.Name == moveSource || at.Sub(s.LastContact) < forgetAfter || (s.Name == restoreSource && at.Sub(s.ReportedAt) < forgetAfter)
+	return s.Waiting > 0 || s.Name == MoveSource || at.Sub(s.LastContact) < forgetAfter || (s.Name == RestoreSource && at.Sub(s.ReportedAt) < forgetAfter)
 }
 
 // Completeness says up to which time a range of dates is complete, and which sources are still outstanding.

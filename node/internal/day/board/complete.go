@@ -28,7 +28,7 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		}
 		// No report will come for a restore or a move, so these are outstanding however recent they are. That holds for
 		// earlier dates too, because their corrections and imports may have been lost, or not folded yet.
-		artificial := s.Name == restoreSource || s.Name == moveSource
+		artificial := s.Name == RestoreSource || s.Name == MoveSource
 		lacking = lacking || artificial
 		if s.CompleteUntil().Before(need) || artificial {
 			c.Outstanding = append(c.Outstanding, s)

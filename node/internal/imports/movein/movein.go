@@ -240,24 +240,10 @@ func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error
 }
 
 func (in *Import) result(report *table.Report) rosterfile.Result {
-	t := &in.tally
-	t.Sort()
-	r := rosterfile.Result{
-		Read: t.Read(), Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes,
-		Planned: t.Planned, Report: report,
-	}
-	refused := t.Refused
-	if t.Created+t.Changed+t.Unchanged == 0 {
-		refused = refused[:min(len(refused), table.MaxRefused)]
-	}
-	for _, line := range refused {
-		r.Refused = append(r.Refused, rosterfile.Refusal{Number: line.Number, Err: line.Err})
-	}
-	for _, line := range t.Skipped {
-		r.Skipped = append(r.Skipped, rosterfile.Refusal{Number: line.Number, Err: line.Err})
-	}
-	for _, w := range t.Warnings {
-		r.Warnings = append(r.Warnings, rosterfile.Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message})
+	r := rosterfile.ResultOf(&in.tally)
+	r.Report = report
+	if r.Created+r.Changed+r.Unchanged == 0 {
+		r.Refused = r.Refused[:min(len(r.Refused), table.MaxRefused)]
 	}
 	return r
 }

@@ -69,10 +69,16 @@ func importRows[T any](ctx context.Context, in Import, from source, parse func(r
 }
 
 func (i *importer[T]) result() Result {
-	t := i.loop.Tally
+	r := ResultOf(i.loop.Tally)
+	r.Read = i.taken
+	return r
+}
+
+// ResultOf sorts a tally, and returns it as the result of an import.
+func ResultOf(t *tally.Tally) Result {
 	t.Sort()
 	r := Result{
-		Read: i.taken, Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes, Planned: t.Planned,
+		Read: t.Read(), Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes, Planned: t.Planned,
 	}
 	for _, line := range t.Refused {
 		r.Refused = append(r.Refused, Refusal{line.Number, line.Err, t.Unit})
