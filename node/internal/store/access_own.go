@@ -80,7 +80,7 @@ func (db *DB) AddDeviceCode(ctx context.Context, by signin.Caller, code string) 
 		if err != nil {
 			return err
 		}
-		_, err = db.issueTicket(ctx, v, &w.Facts, session, code)
+		_, err = db.issueTicket(ctx, by.Actor, v, &w.Facts, session, code)
 		return err
 	})
 }

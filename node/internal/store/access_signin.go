@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
@@ -66,7 +67,7 @@ func (db *DB) offer(
 		if err != nil {
 			return err
 		}
-		if o, err = db.issueTicket(ctx, v, facts, session, code); err != nil || arrival.Token == "" {
+		if o, err = db.issueTicket(ctx, access.Actor{}, v, facts, session, code); err != nil || arrival.Token == "" {
 			return err
 		}
 		digest, _ := enrol.CodeDigest(code)

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 )
 
@@ -52,8 +53,10 @@ func scanSignInPerson(row pgx.CollectableRow) (p signin.Employee, err error) {
 
 // issueTicket stores a one-time sign-in code for a session, or renews the code if it is stored and unused. The caller is offer,
 // or holds the lock of lockAccess. So a concurrent revocation either comes later and ends the new code, or came earlier and
-// shows in f.
-func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, s signin.Session, code string) (o signin.Ticket, err error) {
+// shows in f. by is the zero value for someone who is not signed in yet. Either way, the audit log names the session's holder.
+func (db *DB) issueTicket(
+	ctx context.Context, by access.Actor, v *companyView, f *signin.Facts, s signin.Session, code string,
+) (o signin.Ticket, err error) {
 	if err := f.CheckTicket(&s); err != nil {
 		return o, err
 	}
@@ -66,7 +69,8 @@ func (db *DB) issueTicket(ctx context.Context, v *companyView, f *signin.Facts, 
 	).Scan(&digest); err != nil {
 		return o, orRefused(err)
 	}
-	return f.Describe(&s.Session, code), db.auditSession(ctx, access.Named(s.Subject, s.Role), v.tx, madeCode, &s.Session)
+	by.Logged = board.Actor{Name: s.Subject, Role: s.Role}
+	return f.Describe(&s.Session, code), db.auditSession(ctx, by, v.tx, madeCode, &s.Session)
 }
 
 // PreviewCode implements signin.Store.
