@@ -17,10 +17,14 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// sweptStore counts the sweeps that begin. It has only the released methods, so each one first asks for the roster.
+// sweptStore counts the sweeps that begin. It takes every company for a large one, so each sweep first asks for the roster.
 type sweptStore struct {
 	fold.Store
 	sweeps *atomic.Int64
+}
+
+func (sweptStore) SmallCompanies(context.Context, region.Name, []fold.Work, bool) (map[string][]string, error) {
+	return map[string][]string{}, nil
 }
 
 func (s sweptStore) Employees(ctx context.Context, home region.Name, company, after string, limit int) ([]string, error) {
