@@ -56,7 +56,7 @@ func testDir(tb testing.TB) string {
 			tb.Error(err)
 		}
 	})
-	dir := filepath.Join(folder.Path, "in") // empty, unlike the folder itself
+	dir := filepath.Join(folder.Path, "in")                                                 // empty, unlike the folder itself
 	if err := errors.Join(os.Chmod(folder.Path, 0o755), os.Mkdir(dir, 0o755)); err != nil { // both are folders
 		tb.Fatal(err)
 	}
