@@ -150,7 +150,7 @@ func (c *importPunchesCommand) checkRoster(file *punchfile.File, fault error) er
 		return fault
 	}
 	// A terminal's file with a given zone must not wait for a service that serves no reads.
-	if c.Zone == "" || (file.IsTimecard() && !c.DryRun && !refusedWith(people.CompanyErr, punch.Forbidden)) {
+	if c.Zone == "" || (file.IsTimecard() && !c.DryRun && !isForbidden(people.CompanyErr)) {
 		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
 	}
 	fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)

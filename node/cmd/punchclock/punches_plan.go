@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/sitesource"
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 // compare compares a file with earlier imports before anything is sent, and prints what it finds. The plan is nil if the file
@@ -178,7 +177,7 @@ func (in *punchImport) keepRecords(ctx context.Context, plan *punchfile.Plan) er
 		}
 	}
 	switch {
-	case err == nil, refusedWith(err, punch.Forbidden):
+	case err == nil, isForbidden(err):
 		return nil // a kiosk may keep no records
 	case in.mode != undo.Add:
 		return unfinished("no punch was changed, because the record of the import could not be stored", err)

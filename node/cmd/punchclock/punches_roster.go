@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 // readEntries returns the roster's entries of one kind. It stops once it has more than a file can be read with.
@@ -68,7 +67,7 @@ func (s *service) Company(ctx context.Context) (company table.TimecardCompany, e
 		Workplace *attendance.Workplace `json:"workplace"`
 	}
 	versions, err := readEntries[version](ctx, s.api, "settings")
-	if (err == nil && len(versions) == 0) || refusedWith(err, punch.Forbidden) {
+	if (err == nil && len(versions) == 0) || isForbidden(err) {
 		// A company that has never changed its settings has only the zone with which it was created. A kiosk may
 		// read no more than today's sites and jobs, without their pay codes.
 		versions = make([]version, 1)

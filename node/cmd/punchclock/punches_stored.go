@@ -48,7 +48,7 @@ func (s *service) checkReach(ctx context.Context) error {
 	probe, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	err := s.api.Call(probe, http.MethodGet, "/v1/corrections?employee=@@-@-", nil, &storedPage{})
-	if refusedWith(err, punch.Forbidden) {
+	if isForbidden(err) {
 		return errForbidden
 	} else if err != nil {
 		return fmt.Errorf("%w: %w", errNoReads, err)
@@ -153,7 +153,7 @@ func (r replays) Recorded(_ context.Context, days punchfile.Days) (map[string][]
 	return stored, r.replayed.Err()
 }
 
-func refusedWith(err error, code punch.Code) bool {
+func isForbidden(err error) bool {
 	e, ok := errors.AsType[*client.Error](err)
-	return ok && e.Code == code
+	return ok && e.Code == punch.Forbidden
 }

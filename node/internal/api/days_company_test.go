@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
@@ -258,7 +259,7 @@ func TestReadsAskForFreshRowsOnlyOnRequestAndNotWhenDegraded(t *testing.T) {
 		{"fresh=1", region.CachedBoards, board.Look{}, board.Look{Fresh: true, Nearby: true}},
 	} {
 		h := newHarness(t, func(_ *Config, d *Deps) { d.Levels = level{number: c.level} })
-		p := (&call{r: httptest.NewRequest("GET", "/?"+c.query, nil)}).parameters("fresh")
+		p := (&call{r: httptest.NewRequest(http.MethodGet, "/?"+c.query, nil)}).parameters("fresh")
 		if usual, present := h.freshness(p), h.presentRows(p); usual != c.usual || present != c.present {
 			t.Errorf("%q at level %d reads with %+v and %+v, want %+v and %+v", c.query, c.level, usual, present, c.usual, c.present)
 		}

@@ -16,7 +16,7 @@ import (
 func TestLocalDatesOfAnExportFollowTheCompanysClocks(t *testing.T) {
 	for _, c := range []struct {
 		zone, date, start string
-		hours             time.Duration
+		hours             int
 	}{
 		{"Europe/Berlin", "2025-03-30", "2025-03-29T23:00:00Z", 23},
 		{"Pacific/Kiritimati", "2025-06-01", "2025-05-31T10:00:00Z", 24},
@@ -27,7 +27,7 @@ func TestLocalDatesOfAnExportFollowTheCompanysClocks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		end := start.Add(c.hours * time.Hour)
+		end := start.Add(time.Duration(c.hours) * time.Hour)
 		s := newShop(t)
 		s.apply(change.Settings{attendance.DefaultSettings(c.zone)})
 		for employee, at := range map[string]time.Time{"before": start.Add(-time.Second), "first": start, "last": end.Add(-time.Second), "after": end} {

@@ -10,7 +10,8 @@ import (
 	"github.com/punchclock/punchclock/node/internal/testkit/standin"
 )
 
-func init() { store.NewAPI = newAPI }
+// The tests inside package store cannot import the API, which imports the store.
+func init() { store.NewAPI = newAPI } //nolint:gochecknoinits // TestMain belongs to those tests
 
 func newAPI(parts store.APIParts) (handler http.Handler, stop func(), err error) {
 	deps := standin.Deps()

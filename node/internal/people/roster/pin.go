@@ -25,8 +25,7 @@ const (
 
 var pinEncoding = base64.RawStdEncoding
 
-// validPIN rejects a PIN that cannot be entered on a terminal's keypad.
-// ValidatePIN returns an Invalid *punch.Error unless the text can be a PIN.
+// ValidatePIN rejects a PIN that cannot be entered on a terminal's keypad.
 func ValidatePIN(pin string) error {
 	if len(pin) < 4 || len(pin) > 12 || strings.Trim(pin, "0123456789") != "" {
 		return punch.InvalidField("pin", "must be 4 to 12 digits")
