@@ -65,7 +65,7 @@ func TestInitAsAService(t *testing.T) {
 	if err := os.WriteFile(m.File(), []byte(ofRelease03), 0o600); err != nil || !found {
 		t.Fatalf("the settings are %s, %v; want the seal key in them", settings, err)
 	}
-	expect(initCommand{}, "Remove the setting before a rollback")
+	expect(initCommand{}, "Added seal-key-file, so that "+keyFile+" seals")
 	if _, kept := sealKey(t, "show", keyFile); kept != key || key == "" {
 		t.Errorf("the key file changed from %q to %q", key, kept)
 	}
