@@ -79,6 +79,15 @@ func TestScripts(t *testing.T) {
 					env.Values[scriptText{}] = script
 					env.Vars = append(env.Vars, cluster.DateEnvironment()...)
 					env.Setenv(tempo.Variable, "1")
+					ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+					defer cancel()
+					// A command for all companies would otherwise meet those of other scripts, in whatever state they are.
+					db := db
+					if strings.Contains(script, " --all ") {
+						if db, err = server.Migrated(ctx, regions...); err != nil {
+							return err
+						}
+					}
 					env.Setenv("DB", db.URL(regions[0]))
 					for variable, role := range map[string]string{
 						"DB_NODE": store.NodeRole, "DB_OPERATOR": store.OperatorRole, "DB_MIGRATOR": store.MigratorRole,
@@ -105,8 +114,6 @@ func TestScripts(t *testing.T) {
 					if !strings.Contains(script, "$NEW_DB") {
 						return nil
 					}
-					ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-					defer cancel()
 					empty, err := server.Empty(ctx)
 					env.Setenv("NEW_DB", empty.URL(regions[0]))
 					env.Setenv("NEW_DB_OPERATOR", empty.URLAs(store.OperatorRole, empty.Name, regions[0]))
