@@ -200,7 +200,8 @@ func TestADebtOutlivesATurn(t *testing.T) {
 			}
 			last = at
 		}
-		if most := 5 + int(last.Sub(monday)/(3*time.Second)); passed > most {
+		// A token is handed out up to outOfOrder early, for the punches of a batch.
+		if most := 5 + int((last.Sub(monday)+outOfOrder)/(3*time.Second)); passed > most {
 			t.Fatalf("%d punches passed in %s, want at most %d", passed, last.Sub(monday), most)
 		}
 	})
