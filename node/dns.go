@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/config"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/dns"
@@ -64,14 +65,8 @@ type dnsFiles struct {
 // follow reloads the files of networks and records periodically until ctx ends. If either file has an error, the server
 // keeps the previous contents of both.
 func (d dnsFiles) follow(ctx context.Context, server *dns.Server, every time.Duration) {
-	tick := time.NewTicker(every)
-	defer tick.Stop()
-	for logged := ""; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	logged := ""
+	for range routine.Ticks(ctx, every) {
 		cfg, err := d.config()
 		if err == nil {
 			server.Use(cfg.Networks, cfg.Records)

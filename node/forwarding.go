@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/cluster/routing/forward"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -33,40 +34,34 @@ func (n *Node) startMeasuring(ctx context.Context) error {
 	}
 	measure(ctx)
 	n.closer.goUntilClosed(ctx, "distance to the database", func(ctx context.Context) {
-		for tick := time.Tick(measureEvery); ; measure(ctx) {
-			select {
-			case <-ctx.Done():
-				return
-			case <-tick:
-			}
+		for range routine.Ticks(ctx, measureEvery) {
+			measure(ctx)
 		}
 	})
-	_, err := n.meter().Float64ObservableGauge("punchclock.database.distance", metric.WithUnit("s"),
-		metric.WithDescription("Round trip to PostgreSQL's primary."),
-		metric.WithFloat64Callback(func(_ context.Context, o metric.Float64Observer) error {
-			for _, m := range n.members() {
-				if m.Node == n.self.Node {
-					o.Observe(m.DatabaseDistance.Seconds())
-				}
+	meter := n.meter()
+	distance := meter.Float64ObservableGauge("punchclock.database.distance", "s",
+		"Round trip to PostgreSQL's primary.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
+		for _, m := range n.members() {
+			if m.Node == n.self.Node {
+				o.ObserveFloat64(distance, m.DatabaseDistance.Seconds())
 			}
-			return nil
-		}))
-	return err
+		}
+	}, distance)
+	return nil
 }
 
-func (n *Node) startForwarder(ctx context.Context) (err error) {
+func (n *Node) startForwarder(ctx context.Context) error {
 	if n.cfg.Alone {
 		return nil
 	}
-	n.forwarder, err = forward.New(forward.Deps{
+	n.forwarder = forward.New(forward.Deps{
 		Placement: n.placement, Keeps: n.placement.Keeps, Directory: n.directory, Release: Version, TLS: n.certs.peerClient(n.cfg.Deployment),
 		HasReplica: func() bool { return n.proximity == nil || n.proximity.HasStandby() },
 		Log:        n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider,
 	})
-	if err == nil {
-		n.closer.goUntilClosed(ctx, "forwarder", n.forwarder.Run)
-	}
-	return err
+	n.closer.goUntilClosed(ctx, "forwarder", n.forwarder.Run)
+	return nil
 }
 
 // workHomes returns the homes for which this node may get background work.

@@ -25,7 +25,7 @@ func (n *Node) startMail(ctx context.Context) error {
 	}
 	base := strings.TrimRight(cmp.Or(cfg.BaseURL, n.cfg.Public.URL), "/")
 	client := notify.NewClient(server)
-	sender, err := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
+	sender := notify.New(notify.Config{Interval: cfg.Interval, BaseURL: base, Rate: cfg.Rate, CompanyLimit: cfg.CompanyLimit}, notify.Deps{
 		Store: n.db, Send: client.Send, HangUp: client.HangUp, Log: n.log, Meter: n.telemetry.MeterProvider, Clock: n.clock,
 		Homes: n.deliveryHomes, Owns: n.worksOn(state.Mail),
 		Paused: n.backgroundPaused, Rest: n.pacer().Rest,
@@ -37,9 +37,6 @@ func (n *Node) startMail(ctx context.Context) error {
 		},
 		Tracer: n.telemetry.TracerProvider,
 	})
-	if err != nil {
-		return err
-	}
 	n.mail.Store(sender)
 	n.runUntilStop(ctx, "mail", sender.Run)
 	return nil

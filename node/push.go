@@ -22,9 +22,6 @@ func (n *Node) startPush(ctx context.Context) error {
 	if mail := n.mail.Load(); mail != nil {
 		deps.Mail = mail.SendReminder
 	}
-	instant, err := notify.NewInstant(deps)
-	if err == nil {
-		n.runUntilStop(ctx, "push", instant.Run)
-	}
-	return err
+	n.runUntilStop(ctx, "push", notify.NewInstant(deps).Run)
+	return nil
 }

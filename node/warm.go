@@ -70,15 +70,8 @@ type warmth struct {
 
 // keep calls each peer now and then, until ctx ends.
 func (w *warmth) keep(ctx context.Context) {
-	tick := time.NewTicker(warmCheck)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			w.peers(ctx)
-		}
+	for range routine.Ticks(ctx, warmCheck) {
+		w.peers(ctx)
 	}
 }
 
@@ -150,12 +143,7 @@ func (n *Node) followDirectory(ctx context.Context) *followedDirectory {
 	d := &followedDirectory{Directory: n.directory}
 	n.closer.goUntilClosed(ctx, "changes of companies", func(ctx context.Context) {
 		var known int64
-		for tick := time.Tick(n.cfg.Directory.Refresh); ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-tick:
-			}
+		for range routine.Ticks(ctx, n.cfg.Directory.Refresh) {
 			poll, cancel := context.WithTimeout(ctx, time.Minute)
 			if changes, err := n.db.ChangedHomes(poll, known, d.Put); err == nil {
 				known = changes

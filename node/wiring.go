@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"go.opentelemetry.io/otel/metric"
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.opentelemetry.io/otel/trace"
 
@@ -55,7 +54,9 @@ func (n *Node) startTelemetry(ctx context.Context) (err error) {
 	return nil
 }
 
-func (n *Node) meter() metric.Meter { return n.telemetry.MeterProvider.Meter("punchclock/node") }
+func (n *Node) meter() tracing.Meter {
+	return tracing.NewMeter(n.telemetry.MeterProvider, "punchclock/node")
+}
 
 func (n *Node) startCertificates(context.Context) error {
 	set, err := certs.New(certs.DefaultConfig(), certs.Deps{Log: n.log, Meter: n.telemetry.MeterProvider})
@@ -187,14 +188,10 @@ func (n *Node) startDirectory(ctx context.Context) (err error) {
 		n.directory.Close()
 		return nil
 	})
-	err = errors.Join(
-		observeDirectory(n.meter(), n.followDirectory(ctx)), observeHealth(n.meter(), n.monitor, n.watcher, n.controls),
-		observeRegions(n.meter(), n.cluster, n.regions, n.evacuated, n.evacuatedPercent),
-		observeAdmission(n.meter(), n.gate, n.levels),
-	)
-	if err != nil {
-		return err
-	}
+	observeDirectory(n.meter(), n.followDirectory(ctx))
+	observeHealth(n.meter(), n.monitor, n.watcher, n.controls)
+	observeRegions(n.meter(), n.cluster, n.regions, n.evacuated, n.evacuatedPercent)
+	observeAdmission(n.meter(), n.gate, n.levels)
 	return n.db.Homes(ctx, cfg.Capacity, n.directory.Put)
 }
 
@@ -240,9 +237,7 @@ func (n *Node) startDispatch(context.Context) (err error) {
 		n.peers.Close()
 		return nil
 	})
-	if err := observePeers(n.meter(), n.peers); err != nil {
-		return err
-	}
+	observePeers(n.meter(), n.peers)
 	rates, err := admission.NewRates(admission.RatesConfig{
 		EmployeeBurst: n.cfg.Employee.Burst, EmployeeInterval: n.cfg.Employee.Interval,
 	})
@@ -386,12 +381,14 @@ func (n *Node) startUpkeepWatch(ctx context.Context) error {
 		return nil
 	}
 	n.closer.goUntilClosed(ctx, "backups and disk", n.reporter.WatchUpkeep)
-	return n.reporter.ObserveUpkeep(n.meter())
+	n.reporter.ObserveUpkeep(n.meter())
+	return nil
 }
 
 func (n *Node) startReplicationWatch(ctx context.Context) error {
 	n.closer.goUntilClosed(ctx, "replication watch", func(ctx context.Context) { n.replication.Run(ctx, n.db, n.log) })
-	return n.replication.Observe(n.meter())
+	n.replication.Observe(n.meter())
+	return nil
 }
 
 func (n *Node) startWatcher(ctx context.Context) error {
@@ -482,7 +479,8 @@ func (n *Node) startPublic(ctx context.Context) error {
 	n.api = handler
 	n.publicAddr = l.Addr()
 	n.certs.public.Obtain()
-	return observeConnections(n.meter(), l)
+	observeConnections(n.meter(), l)
+	return nil
 }
 
 // issuer returns the OpenID provider at which people sign in on the pages, or nil if there is none.

@@ -1,7 +1,6 @@
 package tracing
 
 import (
-	"context"
 	"sync"
 	"sync/atomic"
 
@@ -11,7 +10,7 @@ import (
 
 // Counters holds the series of an observable counter, for events that are counted for every punch. An addition takes some
 // nanoseconds, whereas the SDK's own counter resolves attributes and looks for an exemplar each time, which takes as long
-// as hashing a token. The zero value is ready to use. It is safe for concurrent use.
+// as hashing a token. Meter.Counters makes one. It is safe for concurrent use.
 type Counters struct {
 	mu   sync.Mutex // guards list
 	list []*Counter
@@ -35,12 +34,10 @@ func (c *Counters) With(attrs ...attribute.KeyValue) *Counter {
 // Add counts n.
 func (c *Counter) Add(n int) { c.n.Add(int64(n)) }
 
-// Observe is the callback of the instrument.
-func (c *Counters) Observe(_ context.Context, o metric.Int64Observer) error {
+func (c *Counters) observe(o metric.Observer, instrument metric.Int64Observable) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, one := range c.list {
-		o.Observe(one.n.Load(), one.attrs)
+		o.ObserveInt64(instrument, one.n.Load(), one.attrs)
 	}
-	return nil
 }

@@ -105,21 +105,19 @@ func (s *spans) shutdown(ctx context.Context) error {
 }
 
 // observe registers a metric of the spans. Nothing else shows that the collector is away.
-func (s *spans) observe(meters metric.MeterProvider) error {
+func (s *spans) observe(meters metric.MeterProvider) {
 	if s.exporter == nil {
-		return nil
+		return
 	}
 	e := s.exporter
-	_, err := meters.Meter(scope).Int64ObservableCounter("punchclock.tracing.spans",
-		metric.WithUnit("{span}"),
-		metric.WithDescription("Sampled spans, by outcome: ended, exported or failed. Ended minus the other two were dropped or are still queued."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			o.Observe(e.ended.Load(), metric.WithAttributes(attribute.String("outcome", "ended")))
-			o.Observe(e.exported.Load(), metric.WithAttributes(attribute.String("outcome", "exported")))
-			o.Observe(e.failed.Load(), metric.WithAttributes(attribute.String("outcome", "failed")))
-			return nil
-		}))
-	return err
+	meter := NewMeter(meters, scope)
+	count := meter.Int64ObservableCounter("punchclock.tracing.spans", "{span}",
+		"Sampled spans, by outcome: ended, exported or failed. Ended minus the other two were dropped or are still queued.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
+		o.ObserveInt64(count, e.ended.Load(), metric.WithAttributes(attribute.String("outcome", "ended")))
+		o.ObserveInt64(count, e.exported.Load(), metric.WithAttributes(attribute.String("outcome", "exported")))
+		o.ObserveInt64(count, e.failed.Load(), metric.WithAttributes(attribute.String("outcome", "failed")))
+	}, count)
 }
 
 const scope = "github.com/punchclock/punchclock/tracing"

@@ -85,9 +85,7 @@ func Setup(ctx context.Context, cfg Config) (*Telemetry, error) {
 	if err != nil {
 		return nil, errors.Join(err, spans.shutdown(ctx))
 	}
-	if err := spans.observe(meters); err != nil {
-		return nil, errors.Join(err, spans.shutdown(ctx), meters.Shutdown(ctx))
-	}
+	spans.observe(meters)
 	return &Telemetry{
 		TracerProvider: spans.provider,
 		MeterProvider:  meters,

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Server answers DNS. It is safe for concurrent use.
@@ -49,10 +51,7 @@ func New(cfg Config, deps Deps) (*Server, error) {
 	if err := deps.validate(); err != nil {
 		return nil, err
 	}
-	m, err := newMetrics(deps.Meter.Meter("punchclock/dns"))
-	if err != nil {
-		return nil, fmt.Errorf("dns: metrics: %w", err)
-	}
+	m := newMetrics(tracing.NewMeter(deps.Meter, "punchclock/dns"))
 	s := &Server{
 		cfg: cfg, deps: deps, log: deps.Log, metrics: m, now: time.Now, idle: idleTimeout,
 		apex: apexOf(cfg.Zone), ttl: uint32(cfg.TTL / time.Second),

@@ -2,11 +2,12 @@ package dns
 
 import (
 	"context"
-	"errors"
 
 	miekg "github.com/miekg/dns"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // The reasons for no answer.
@@ -23,23 +24,19 @@ type metrics struct {
 	dropped metric.Int64Counter
 }
 
-func newMetrics(meter metric.Meter) (*metrics, error) {
+func newMetrics(meter tracing.Meter) *metrics {
 	m := &metrics{}
-	var errs [3]error
-	m.queries, errs[0] = meter.Int64Counter("punchclock.dns.queries", metric.WithUnit("{query}"),
-		metric.WithDescription("DNS queries answered, by response code and transport."))
-	m.answers, errs[1] = meter.Int64Counter("punchclock.dns.answers", metric.WithUnit("{answer}"),
-		metric.WithDescription("DNS answers with addresses, by their region and the reason: good (healthy nodes), ready (a fallback to nodes that report ready, but have database failures or do not answer their peers) or last (the last known addresses, because no node is ready)."))
-	m.dropped, errs[2] = meter.Int64Counter("punchclock.dns.dropped", metric.WithUnit("{message}"),
-		metric.WithDescription("DNS messages and connections that got no answer, by reason."))
-	if err := errors.Join(errs[:]...); err != nil {
-		return nil, err
-	}
+	m.queries = meter.Int64Counter("punchclock.dns.queries", "{query}",
+		"DNS queries answered, by response code and transport.")
+	m.answers = meter.Int64Counter("punchclock.dns.answers", "{answer}",
+		"DNS answers with addresses, by their region and the reason: good (healthy nodes), ready (a fallback to nodes that report ready, but have database failures or do not answer their peers) or last (the last known addresses, because no node is ready).")
+	m.dropped = meter.Int64Counter("punchclock.dns.dropped", "{message}",
+		"DNS messages and connections that got no answer, by reason.")
 	// Start the two failure series at 0, because Prometheus's rate() misses the first value of a series.
 	m.queries.Add(context.Background(), 0, metric.WithAttributes(
 		attribute.String("rcode", miekg.RcodeToString[miekg.RcodeServerFailure]), attribute.String("transport", "udp")))
 	m.answers.Add(context.Background(), 0, metric.WithAttributes(attribute.String("reason", reasonLast)))
-	return m, nil
+	return m
 }
 
 func (m *metrics) query(rcode int, udp bool) {

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
-	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Gossip is this node's membership in the cluster. It is safe for concurrent use.
@@ -36,13 +36,13 @@ type Gossip struct {
 	started bool
 	closed  bool
 	// Start sets the following fields, and nothing changes them after that.
-	list         *memberlist.Memberlist
-	addr         string              // this node's gossip address, as others know it
-	ring         *memberlist.Keyring // nil without keys
-	registration metric.Registration
-	stopLoops    context.CancelFunc
-	stopDials    context.CancelFunc
-	loops        sync.WaitGroup
+	list        *memberlist.Memberlist
+	addr        string              // this node's gossip address, as others know it
+	ring        *memberlist.Keyring // nil without keys
+	stopMetrics func()
+	stopLoops   context.CancelFunc
+	stopDials   context.CancelFunc
+	loops       sync.WaitGroup
 
 	ownKeys [][]byte // the keys in ring; only keyLoop uses them after Start
 
@@ -58,10 +58,7 @@ func New(cfg Config, deps Deps) (*Gossip, error) {
 	if deps.Keys != nil && len(cfg.Keys) == 0 {
 		return nil, errNoKeys
 	}
-	metrics, err := newMetrics(deps.Meter.Meter("punchclock/gossip"))
-	if err != nil {
-		return nil, fmt.Errorf("gossip: metrics: %w", err)
-	}
+	metrics := newMetrics(tracing.NewMeter(deps.Meter, "punchclock/gossip"))
 	g := &Gossip{
 		cfg: cfg, deps: deps, log: deps.Log, metrics: metrics, timings: defaultTimings(),
 		members: newMembers(cfg.Self, deps.Cluster),
@@ -136,11 +133,7 @@ func (g *Gossip) begin(ctx context.Context) error {
 	}
 	g.stopDials = stopDials
 	g.addr = g.list.LocalNode().Address()
-	if g.registration, err = g.metrics.observe(g.deps.Cluster, g.list.GetHealthScore, g.Keyrings); err != nil {
-		stopDials()
-		_ = g.list.Shutdown() // always returns nil, and may be called twice
-		return fmt.Errorf("gossip: metrics: %w", err)
-	}
+	g.stopMetrics = g.metrics.observe(g.deps.Cluster, g.list.GetHealthScore, g.Keyrings)
 	g.broadcastKeys(g.members.setSelfKeys(fingerprints(g.ownKeys)))
 	g.runLoops()
 	g.started = true
@@ -233,7 +226,8 @@ func (g *Gossip) Close() error {
 	g.stopLoops()
 	g.stopDials()
 	g.loops.Wait()
-	err := errors.Join(g.list.Shutdown(), g.registration.Unregister())
+	err := g.list.Shutdown()
+	g.stopMetrics()
 	g.gate.Lock()
 	g.shut = true
 	g.gate.Unlock()

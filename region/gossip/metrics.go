@@ -2,13 +2,13 @@ package gossip
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // The kinds of refused data.
@@ -39,7 +39,7 @@ const (
 )
 
 type metrics struct {
-	meter     metric.Meter
+	meter     tracing.Meter
 	reloads   metric.Int64Counter
 	mismatch  metric.Int64ObservableGauge
 	dropped   metric.Int64Counter
@@ -49,26 +49,22 @@ type metrics struct {
 	awareness metric.Int64ObservableGauge
 }
 
-func newMetrics(meter metric.Meter) (*metrics, error) {
+func newMetrics(meter tracing.Meter) *metrics {
 	m := &metrics{meter: meter}
-	var errs [7]error
-	m.dropped, errs[0] = meter.Int64Counter("punchclock.gossip.dropped", metric.WithUnit("{message}"),
-		metric.WithDescription("Messages dropped by a full queue, by kind."))
-	m.joins, errs[1] = meter.Int64Counter("punchclock.gossip.joins", metric.WithUnit("{attempt}"),
-		metric.WithDescription("Attempts to join another node, by outcome."))
-	m.refused, errs[2] = meter.Int64Counter("punchclock.gossip.refused", metric.WithUnit("{message}"),
-		metric.WithDescription("Invalid or unknown messages received, by kind."))
-	m.members, errs[3] = meter.Int64ObservableGauge("punchclock.gossip.members", metric.WithUnit("{node}"),
-		metric.WithDescription("Nodes that this node sees, itself included, by region and state."))
-	m.awareness, errs[4] = meter.Int64ObservableGauge("punchclock.gossip.awareness", metric.WithUnit("{score}"),
-		metric.WithDescription("memberlist's local health score: 0 is healthy, a higher score slows probes."))
-	m.reloads, errs[5] = meter.Int64Counter("punchclock.gossip.keys.reloads", metric.WithUnit("{reading}"),
-		metric.WithDescription("Keyring reloads that changed the keys or failed, by outcome."))
-	m.mismatch, errs[6] = meter.Int64ObservableGauge("punchclock.gossip.keys.mismatch", metric.WithUnit("{node}"),
-		metric.WithDescription("Nodes whose gossip keys are unknown or differ from this node's."))
-	if err := errors.Join(errs[:]...); err != nil {
-		return nil, err
-	}
+	m.dropped = meter.Int64Counter("punchclock.gossip.dropped", "{message}",
+		"Messages dropped by a full queue, by kind.")
+	m.joins = meter.Int64Counter("punchclock.gossip.joins", "{attempt}",
+		"Attempts to join another node, by outcome.")
+	m.refused = meter.Int64Counter("punchclock.gossip.refused", "{message}",
+		"Invalid or unknown messages received, by kind.")
+	m.members = meter.Int64ObservableGauge("punchclock.gossip.members", "{node}",
+		"Nodes that this node sees, itself included, by region and state.")
+	m.awareness = meter.Int64ObservableGauge("punchclock.gossip.awareness", "{score}",
+		"memberlist's local health score: 0 is healthy, a higher score slows probes.")
+	m.reloads = meter.Int64Counter("punchclock.gossip.keys.reloads", "{reading}",
+		"Keyring reloads that changed the keys or failed, by outcome.")
+	m.mismatch = meter.Int64ObservableGauge("punchclock.gossip.keys.mismatch", "{node}",
+		"Nodes whose gossip keys are unknown or differ from this node's.")
 	// Every series starts at 0, or an alert on the increase would miss the first failure.
 	start := func(counter metric.Int64Counter, label string, values ...string) {
 		for _, v := range values {
@@ -79,7 +75,7 @@ func newMetrics(meter metric.Meter) (*metrics, error) {
 	start(m.reloads, "outcome", keysChanged, keysFailed)
 	start(m.refused, "kind", refusedMeta, refusedMessage, refusedContent, refusedPushPull)
 	start(m.dropped, "kind", droppedLoad, droppedSwitch, droppedKeys)
-	return m, nil
+	return m
 }
 
 func (m *metrics) keysReloaded(outcome string) {
@@ -105,13 +101,13 @@ func (m *metrics) refuse(kind string) {
 	m.refused.Add(context.Background(), 1, metric.WithAttributes(attribute.String("kind", kind)))
 }
 
-// observe registers the gauges. Close of the Gossip ends the registration.
-func (m *metrics) observe(cluster *region.Cluster, awareness func() int, keyrings func() []Keyring) (metric.Registration, error) {
+// observe registers the gauges.
+func (m *metrics) observe(cluster *region.Cluster, awareness func() int, keyrings func() []Keyring) (stop func()) {
 	type group struct {
 		region region.Name
 		state  region.State
 	}
-	return m.meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
+	return m.meter.Observe(func(_ context.Context, o metric.Observer) {
 		count := make(map[group]int64)
 		for _, member := range cluster.Snapshot().Members() {
 			count[group{member.Region, member.State}]++
@@ -122,7 +118,6 @@ func (m *metrics) observe(cluster *region.Cluster, awareness func() int, keyring
 		}
 		o.ObserveInt64(m.awareness, int64(awareness()))
 		o.ObserveInt64(m.mismatch, mismatches(keyrings()))
-		return nil
 	}, m.members, m.awareness, m.mismatch)
 }
 

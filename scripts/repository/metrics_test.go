@@ -52,36 +52,23 @@ func instruments(t *testing.T) (list []instrument) {
 	return list
 }
 
-// newInstrument reads a call such as meter.Int64Counter("punchclock.x", metric.WithUnit("s")). It returns an empty
-// name for any other call.
-func newInstrument(call *ast.CallExpr) (i instrument) {
+// newInstrument reads a call of tracing.Meter, such as meter.Int64Counter("punchclock.x", "s", "Meaning."). It returns an
+// empty name for any other call.
+func newInstrument(call *ast.CallExpr) instrument {
 	method, ok := call.Fun.(*ast.SelectorExpr)
-	if !ok || len(call.Args) < 2 {
-		return i
-	}
-	for suffix, kind := range map[string]string{"Counter": "counter", "Histogram": "histogram", "Gauge": "gauge"} {
-		if strings.HasSuffix(method.Sel.Name, suffix) && !strings.HasSuffix(method.Sel.Name, "UpDownCounter") {
-			i.kind = kind
-		}
-	}
-	name := text(call.Args[0])
-	if i.kind == "" || !strings.Contains(name, ".") {
+	if !ok || len(call.Args) == 0 || !strings.Contains(text(call.Args[0]), ".") {
 		return instrument{}
 	}
-	i.name = name
-	for _, arg := range call.Args[1:] {
-		option, ok := arg.(*ast.CallExpr)
-		if !ok || len(option.Args) == 0 {
-			continue
-		}
-		switch fn, ok := option.Fun.(*ast.SelectorExpr); {
-		case ok && fn.Sel.Name == "WithUnit":
-			i.unit = text(option.Args[0])
-		case ok && fn.Sel.Name == "WithDescription":
-			i.description = text(option.Args[0])
+	for _, kind := range []string{"Counter", "Histogram", "Gauge"} {
+		if strings.Contains(method.Sel.Name, kind) {
+			var args [3]string
+			for i, arg := range call.Args[:min(len(args), len(call.Args))] {
+				args[i] = text(arg)
+			}
+			return instrument{name: args[0], kind: strings.ToLower(kind), unit: args[1], description: args[2]}
 		}
 	}
-	return i
+	return instrument{}
 }
 
 // text returns the value of a string literal, "" for anything else.

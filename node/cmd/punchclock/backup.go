@@ -9,8 +9,6 @@ import (
 	"os"
 	"time"
 
-	"go.opentelemetry.io/otel/metric"
-
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/internal/install/backup"
 	"github.com/punchclock/punchclock/tracing"
@@ -232,12 +230,10 @@ func reportVerified(ctx context.Context, at time.Time) error {
 	if err != nil {
 		return err
 	}
-	verified, err := t.MeterProvider.Meter("punchclock/backup").Float64Gauge("punchclock.backup.verified", metric.WithUnit("s"),
-		metric.WithDescription("Unix time of the newest backup that `punchclock backup verify` found complete. That command sends it, not a node."))
-	if err == nil {
-		verified.Record(ctx, float64(at.Unix()))
-	}
-	if err = errors.Join(err, t.Shutdown(ctx)); err != nil {
+	verified := tracing.NewMeter(t.MeterProvider, "punchclock/backup").Float64Gauge("punchclock.backup.verified", "s",
+		"Unix time of the newest backup that `punchclock backup verify` found complete. That command sends it, not a node.")
+	verified.Record(ctx, float64(at.Unix()))
+	if err := t.Shutdown(ctx); err != nil {
 		return fmt.Errorf("the backup is complete, and the collector could not be told: %w", err)
 	}
 	return nil

@@ -31,6 +31,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Config names the node and bounds requests.
@@ -191,9 +192,7 @@ func New(cfg Config, deps Deps) (*API, error) {
 		settled: newSettledBoards(), folded: newFoldedBoards(), probe: newWriteProbe(deps.Store.ProbeWrite),
 	}
 	var err error
-	if a.metrics, err = newInstruments(deps.Meter.Meter("punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load); err != nil {
-		return nil, fmt.Errorf("public API: %w", err)
-	}
+	a.metrics = newInstruments(tracing.NewMeter(deps.Meter, "punchclock/httpapi"), cfg.Secure, a.InFlight, a.memory.held.Load)
 	if a.handler, err = a.mux(a.routes()); err != nil {
 		return nil, fmt.Errorf("public API: %w", err)
 	}

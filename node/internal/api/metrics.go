@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"sync"
 	"time"
@@ -48,43 +47,30 @@ type instruments struct {
 	// requests counts the same requests as duration, but its series can be exported at 0. A histogram has no series
 	// before its first value, and Prometheus's rate ignores the first value of a series, so alerts on duration would miss
 	// the first failures after a start.
-	requests tracing.Counters
+	requests *tracing.Counters
 	punches  map[string]*tracing.Counter // by outcome
 }
 
-func newInstruments(meter metric.Meter, secure bool, inFlight, held func() int64) (*instruments, error) {
+func newInstruments(meter tracing.Meter, secure bool, inFlight, held func() int64) *instruments {
 	m := &instruments{scheme: semconv.URLScheme("http"), punches: make(map[string]*tracing.Counter)}
 	if secure {
 		m.scheme = semconv.URLScheme("https")
 	}
-	var punches tracing.Counters
-	var errs [5]error
-	m.duration, errs[0] = meter.Float64Histogram("http.server.request.duration", metric.WithUnit("s"),
-		metric.WithDescription("Time from a request's headers to its response."))
-	_, errs[1] = meter.Int64ObservableCounter("punchclock.http.requests", metric.WithUnit("{request}"),
-		metric.WithDescription("Requests, by outcome: ok, gone (the caller disconnected first) or the error's code."), metric.WithInt64Callback(m.requests.Observe))
-	_, errs[2] = meter.Int64ObservableCounter("punchclock.http.punches", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches, alone or in batches, by outcome."), metric.WithInt64Callback(punches.Observe))
-	_, errs[3] = meter.Int64ObservableGauge("punchclock.http.in_flight", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches accepted and not yet answered."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			o.Observe(inFlight())
-			return nil
-		}))
-	_, errs[4] = meter.Int64ObservableGauge("punchclock.http.memory", metric.WithUnit("By"),
-		metric.WithDescription("Memory reserved for punches and batches in flight. At the limit, new ones are refused."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			o.Observe(held())
-			return nil
-		}))
-	if err := errors.Join(errs[:]...); err != nil {
-		return nil, err
-	}
+	m.duration = meter.Float64Histogram("http.server.request.duration", "s",
+		"Time from a request's headers to its response.")
+	m.requests = meter.Counters("punchclock.http.requests", "{request}",
+		"Requests, by outcome: ok, gone (the caller disconnected first) or the error's code.")
+	punches := meter.Counters("punchclock.http.punches", "{punch}",
+		"Punches, alone or in batches, by outcome.")
+	meter.ReadGauge("punchclock.http.in_flight", "{punch}",
+		"Punches accepted and not yet answered.", inFlight)
+	meter.ReadGauge("punchclock.http.memory", "By",
+		"Memory reserved for punches and batches in flight. At the limit, new ones are refused.", held)
 	for _, outcome := range append(outcomes(), outcomeRecorded, outcomeReplayed) {
 		// Each series is created at 0, because Prometheus's rate ignores the first value of a series.
 		m.punches[outcome] = punches.With(attribute.String("outcome", outcome))
 	}
-	return m, nil
+	return m
 }
 
 func (m *instruments) punch(outcome string) {

@@ -71,12 +71,9 @@ func newPairOf(t *testing.T, newNode func(testing.TB, ...func(*Config, *Deps)) *
 	t.Cleanup(p.listener.Close)
 	p.entry = newNode(t, func(cfg *Config, deps *Deps) {
 		cfg.Origins = []string{"https://clock.example"}
-		var err error
-		if deps.Forwarder, err = forward.New(forward.Deps{
+		deps.Forwarder = forward.New(forward.Deps{
 			Placement: p, Directory: p, HasReplica: p.replica.Load, Log: deps.Log, Meter: deps.Meter, Tracer: deps.Tracer,
-		}); err != nil {
-			t.Fatal(err)
-		}
+		})
 	})
 	p.near = newNode(t, func(cfg *Config, deps *Deps) {
 		cfg.Node, cfg.Origins, deps.Auth, deps.Forwarder = "near", p.entry.cfg.Origins, p.entry.deps.Auth, p.entry.deps.Forwarder

@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Change is one numbered change of a company. Document holds the whole day, correction or period as JSON, so a reader
@@ -109,15 +110,13 @@ func New(cfg Config, deps Deps) (*Feed, error) {
 		wake: make(chan struct{}, 1), waiters: make(map[string]map[*waiter]struct{}),
 	}
 	close(f.done)
-	_, err := deps.Meter.Meter("punchclock/feed").Int64ObservableGauge("punchclock.feed.waiters", metric.WithUnit("{caller}"),
-		metric.WithDescription("Requests that are waiting for the next change in a feed."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
+	tracing.NewMeter(deps.Meter, "punchclock/feed").ReadGauge("punchclock.feed.waiters", "{caller}",
+		"Requests that are waiting for the next change in a feed.", func() int64 {
 			f.mu.Lock()
 			defer f.mu.Unlock()
-			o.Observe(int64(f.count))
-			return nil
-		}))
-	return f, err
+			return int64(f.count)
+		})
+	return f, nil
 }
 
 // Start begins to poll for callers that wait.

@@ -7,6 +7,8 @@ import (
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // senderMetrics are about the webhooks of this node. No label names a company.
@@ -18,38 +20,25 @@ type senderMetrics struct {
 	lag           time.Duration
 }
 
-func newSenderMetrics(provider metric.MeterProvider) (*senderMetrics, error) {
+func newSenderMetrics(provider metric.MeterProvider) *senderMetrics {
 	m := new(senderMetrics)
-	meter := provider.Meter("punchclock/feed")
-	var err error
-	if m.attempts, err = meter.Int64Counter("punchclock.feed.deliveries", metric.WithUnit("{delivery}"),
-		metric.WithDescription("Attempts to deliver a change to a webhook, by outcome: delivered or failed.")); err != nil {
-		return nil, err
-	}
-	waiting, err := meter.Int64ObservableGauge("punchclock.feed.waiting", metric.WithUnit("{delivery}"),
-		metric.WithDescription("Deliveries of this node's webhooks awaiting a retry."))
-	if err != nil {
-		return nil, err
-	}
-	dead, err := meter.Int64ObservableGauge("punchclock.feed.dead_letters", metric.WithUnit("{delivery}"),
-		metric.WithDescription("Abandoned deliveries of this node's webhooks."))
-	if err != nil {
-		return nil, err
-	}
-	lag, err := meter.Float64ObservableGauge("punchclock.feed.lag", metric.WithUnit("s"),
-		metric.WithDescription("Age of the oldest change not yet attempted by this node's webhooks."))
-	if err != nil {
-		return nil, err
-	}
-	_, err = meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
+	meter := tracing.NewMeter(provider, "punchclock/feed")
+	m.attempts = meter.Int64Counter("punchclock.feed.deliveries", "{delivery}",
+		"Attempts to deliver a change to a webhook, by outcome: delivered or failed.")
+	waiting := meter.Int64ObservableGauge("punchclock.feed.waiting", "{delivery}",
+		"Deliveries of this node's webhooks awaiting a retry.")
+	dead := meter.Int64ObservableGauge("punchclock.feed.dead_letters", "{delivery}",
+		"Abandoned deliveries of this node's webhooks.")
+	lag := meter.Float64ObservableGauge("punchclock.feed.lag", "s",
+		"Age of the oldest change not yet attempted by this node's webhooks.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		o.ObserveInt64(waiting, m.waiting)
 		o.ObserveInt64(dead, m.dead)
 		o.ObserveFloat64(lag, m.lag.Seconds())
-		return nil
 	}, waiting, dead, lag)
-	return m, err
+	return m
 }
 
 func (m *senderMetrics) attempt(ctx context.Context, err error) {

@@ -128,10 +128,7 @@ func NewSender(cfg SenderConfig, deps SenderDeps) (*Sender, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
-	metrics, err := newSenderMetrics(deps.Meter)
-	if err != nil {
-		return nil, err
-	}
+	metrics := newSenderMetrics(deps.Meter)
 	s := &Sender{
 		cfg: cfg, deps: deps, http: webhooks.NewClient(cfg.Private, cfg.Timeout, workers, deps.FakeDialer),
 		failures: rate.Sometimes{Interval: time.Minute}, metrics: metrics, stop: func() {},

@@ -50,11 +50,7 @@ func New(cfg Config, deps Deps) (*Folder, error) {
 	f.running, f.stop = context.WithCancel(context.Background())
 	f.open, f.drain = context.WithCancel(f.running)
 	f.pacer = f.newPacer()
-	var err error
-	if f.metrics, err = newInstruments(deps.Meter, f); err != nil {
-		f.stop()
-		return nil, err
-	}
+	f.metrics = newInstruments(deps.Meter, f)
 	return f, nil
 }
 
@@ -83,7 +79,7 @@ func (f *Folder) Close(ctx context.Context) error {
 	defer stop()
 	f.wg.Wait()
 	f.stop()
-	f.metrics.close()
+	f.metrics.stop()
 	return nil
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // InstantStore is the database as an Instant needs it.
@@ -117,13 +118,13 @@ type plan struct {
 }
 
 // NewInstant makes an Instant.
-func NewInstant(deps InstantDeps) (*Instant, error) {
-	messages, err := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.push.messages", metric.WithUnit("{message}"),
-		metric.WithDescription("Push messages, notices for webhooks and e-mailed reminders, by outcome: sent, failed, gone (the subscription has ended) or dropped (too many were waiting)."))
+func NewInstant(deps InstantDeps) *Instant {
+	messages := tracing.NewMeter(deps.Meter, "punchclock/notify").Int64Counter("punchclock.push.messages", "{message}",
+		"Push messages, notices for webhooks and e-mailed reminders, by outcome: sent, failed, gone (the subscription has ended) or dropped (too many were waiting).")
 	return &Instant{
 		InstantDeps: deps, courier: newCourier(messages, deps.Tempo.Limit(InstantTimeout)), failures: rate.Sometimes{Interval: time.Minute},
 		plans: make(map[string]map[string]*plan),
-	}, err
+	}
 }
 
 // Run serves the companies until the context ends.

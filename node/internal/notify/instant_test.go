@@ -151,14 +151,11 @@ func (m *morning) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func (m *morning) startNode(t *testing.T, owns func() bool) (stop context.CancelFunc) {
-	node, err := NewInstant(InstantDeps{
+	node := NewInstant(InstantDeps{
 		Store: m, HTTP: &http.Client{Transport: m}, Homes: func() []string { return []string{"home"} }, Clock: time.Now,
 		Owns: func(string, string) bool { return owns() }, Paused: func() bool { return false },
 		Rest: func(context.Context, region.Name, time.Duration) bool { return false }, Log: slog.New(slog.DiscardHandler), Meter: noop.NewMeterProvider(),
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	ctx, stop := context.WithCancel(t.Context())
 	go node.Run(ctx)
 	return stop

@@ -28,7 +28,7 @@ func (s slotStore) ReleaseMail(_ context.Context, company string, slots []Slot) 
 func TestCodesAreLimitedByMailboxAndCompany(t *testing.T) {
 	now := time.Now()
 	var outage error
-	s := mustSender(t, Config{CompanyLimit: messagesPerHour + 1}, func(context.Context, Message) error { return outage })
+	s := newSender(Config{CompanyLimit: messagesPerHour + 1}, func(context.Context, Message) error { return outage })
 	s.deps.Store = slotStore{taken: make(map[string][]Slot)}
 	s.deps.Clock = func() time.Time { return now }
 	holders := map[string]string{"cafe": "ana"}

@@ -38,14 +38,11 @@ func (s *suspendedCompanies) MailSuspended(context.Context, string, time.Time) (
 func TestARoundRestsAfterEachPass(t *testing.T) {
 	store := new(suspendedCompanies)
 	var rests atomic.Int64
-	s, err := New(Config{}, Deps{
+	s := New(Config{}, Deps{
 		Store: store, Owns: func(_, _ string) bool { return true }, Paused: func() bool { return false },
 		Rest:  func(context.Context, region.Name, time.Duration) bool { return rests.Add(1) > 0 },
 		Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	if err := s.Round(t.Context(), "eu-west"); err != nil || store.passes.Load() != 30 || rests.Load() != 30 {
 		t.Errorf("%d passes and %d rests (%v), want 30 of each", store.passes.Load(), rests.Load(), err)
 	}

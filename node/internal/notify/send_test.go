@@ -19,13 +19,8 @@ import (
 	"github.com/punchclock/punchclock/node/lab/mailbox"
 )
 
-func mustSender(t *testing.T, cfg Config, send func(context.Context, Message) error) *Sender {
-	t.Helper()
-	s, err := New(cfg, Deps{Send: send, Meter: noop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s
+func newSender(cfg Config, send func(context.Context, Message) error) *Sender {
+	return New(cfg, Deps{Send: send, Meter: noop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider()})
 }
 
 func TestAConnectionOutlastsRejectionsAndIsReplacedWhenLost(t *testing.T) {
@@ -52,7 +47,7 @@ func TestAConnectionOutlastsRejectionsAndIsReplacedWhenLost(t *testing.T) {
 
 func TestACodeIsRetriedAndHasNoLink(t *testing.T) {
 	box := mailbox.New(t, "none")
-	s := mustSender(t, Config{}, SMTP{Addr: box.Addr, From: "clock@cafe.example"}.Send)
+	s := newSender(Config{}, SMTP{Addr: box.Addr, From: "clock@cafe.example"}.Send)
 	err := s.deliverCode(t.Context(), "busy@cafe.example", "de", "01234567")
 	if got := box.Take(); err != nil || len(got) != 1 || !strings.HasPrefix(got[0].Body, "01234567") ||
 		!strings.Contains(got[0].Body, "15 Minuten") || got[0].Get("List-Unsubscribe") != "" {
@@ -67,7 +62,7 @@ func TestCodesGoFirstWithinTheRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began, events := time.Now(), make(chan string, 4)
 		note := func(what string) { events <- fmt.Sprint(what, " ", time.Since(began).Round(time.Second)) }
-		s := mustSender(t, Config{Rate: 6}, func(context.Context, Message) error { note("code"); return nil })
+		s := newSender(Config{Rate: 6}, func(context.Context, Message) error { note("code"); return nil })
 		go func() {
 			for range 2 {
 				if s.pace(t.Context(), turn) {

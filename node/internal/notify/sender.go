@@ -2,7 +2,6 @@ package notify
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"sync/atomic"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Store is the database as a Sender needs it.
@@ -102,11 +102,12 @@ type Sender struct {
 }
 
 // New makes a Sender.
-func New(cfg Config, deps Deps) (*Sender, error) {
-	messages, err := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.messages", metric.WithUnit("{message}"),
-		metric.WithDescription("Attempts to hand an e-mail to the SMTP server, by outcome: sent, rejected or failed."))
-	stuck, errStuck := deps.Meter.Meter("punchclock/notify").Int64Counter("punchclock.mail.stuck", metric.WithUnit("{message}"),
-		metric.WithDescription("How often an e-mail was put off again after it had waited an hour for the SMTP server or for a limit on sending."))
+func New(cfg Config, deps Deps) *Sender {
+	meter := tracing.NewMeter(deps.Meter, "punchclock/notify")
+	messages := meter.Int64Counter("punchclock.mail.messages", "{message}",
+		"Attempts to hand an e-mail to the SMTP server, by outcome: sent, rejected or failed.")
+	stuck := meter.Int64Counter("punchclock.mail.stuck", "{message}",
+		"How often an e-mail was put off again after it had waited an hour for the SMTP server or for a limit on sending.")
 	perSecond := rate.Inf
 	if cfg.Rate > 0 {
 		perSecond = rate.Limit(cfg.Rate) / 60
@@ -115,7 +116,7 @@ func New(cfg Config, deps Deps) (*Sender, error) {
 	return &Sender{
 		cfg: cfg, deps: deps, tracer: tracer, messages: messages, failures: rate.Sometimes{Interval: time.Minute},
 		searched: make(map[string]*search), stuck: stuck, rate: rate.NewLimiter(perSecond, rateBurst), pacing: make(chan struct{}, 1),
-	}, errors.Join(err, errStuck)
+	}
 }
 
 // Run serves the companies until the context ends.

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // replicationEvery is the pause between two checks of replication, and the timeout of each check. Prometheus scrapes less
@@ -71,24 +72,19 @@ func (w *ReplicationWatch) Run(ctx context.Context, db *store.DB, log *slog.Logg
 }
 
 // Observe registers the metric of the state.
-func (w *ReplicationWatch) Observe(meter metric.Meter) error {
-	_, err := meter.Int64ObservableGauge("punchclock.database.replication", metric.WithUnit("{state}"),
-		metric.WithDescription("1 for the state of PostgreSQL's replication: single, synchronous, asynchronous, no_standby or no_primary. All are 0 on CockroachDB, or while the state is unknown."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			now := w.latest.Load()
-			for _, state := range []store.ReplicationState{store.SingleServer, store.Synchronous, store.Asynchronous, store.NoStandby, store.NoPrimary} {
-				var holds int64
-				if now != nil && now.State == string(state) {
-					holds = 1
-				}
-				o.Observe(holds, metric.WithAttributes(attribute.String("state", string(state))))
+func (w *ReplicationWatch) Observe(meter tracing.Meter) {
+	gauge := meter.Int64ObservableGauge("punchclock.database.replication", "{state}",
+		"1 for the state of PostgreSQL's replication: single, synchronous, asynchronous, no_standby or no_primary. All are 0 on CockroachDB, or while the state is unknown.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
+		now := w.latest.Load()
+		for _, state := range []store.ReplicationState{store.SingleServer, store.Synchronous, store.Asynchronous, store.NoStandby, store.NoPrimary} {
+			var holds int64
+			if now != nil && now.State == string(state) {
+				holds = 1
 			}
-			return nil
-		}))
-	if err != nil {
-		return fmt.Errorf("node metrics: %w", err)
-	}
-	return nil
+			o.ObserveInt64(gauge, holds, metric.WithAttributes(attribute.String("state", string(state))))
+		}
+	}, gauge)
 }
 
 // ExamineDurability looks for settings of PostgreSQL under which an acknowledged punch can be lost, or no punch can be

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -23,16 +24,9 @@ func (s *staffedRegions) has(name region.Name) bool {
 
 // WatchRegions samples the view until ctx ends.
 func (r *Reporter) WatchRegions(ctx context.Context) {
-	tick := time.NewTicker(staffedEvery)
-	defer tick.Stop()
-	for {
+	for range routine.NowAndTicks(ctx, staffedEvery) {
 		for _, name := range r.Cluster.Snapshot().Regions() {
 			r.staffed.seen.Store(name, true)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
 		}
 	}
 }

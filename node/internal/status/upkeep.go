@@ -2,7 +2,6 @@ package status
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/install/backup"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 const (
@@ -107,18 +107,15 @@ func describeDisk(free, used float64) *adminapi.Disk {
 }
 
 // ObserveUpkeep registers the metrics of backups and the disk.
-func (r *Reporter) ObserveUpkeep(meter metric.Meter) error {
-	lastBackup, err1 := meter.Int64ObservableGauge("punchclock.backup.last_success", metric.WithUnit("s"),
-		metric.WithDescription("Unix time of PostgreSQL's last good backup, by place: local or copy (0: never)."))
-	disk, err2 := meter.Float64ObservableGauge("punchclock.database.disk.free", metric.WithUnit("1"),
-		metric.WithDescription("Free share of a local PostgreSQL's disk."))
-	if err := errors.Join(err1, err2); err != nil {
-		return fmt.Errorf("node metrics: %w", err)
-	}
-	_, err := meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
+func (r *Reporter) ObserveUpkeep(meter tracing.Meter) {
+	lastBackup := meter.Int64ObservableGauge("punchclock.backup.last_success", "s",
+		"Unix time of PostgreSQL's last good backup, by place: local or copy (0: never).")
+	disk := meter.Float64ObservableGauge("punchclock.database.disk.free", "1",
+		"Free share of a local PostgreSQL's disk.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
 		u := r.upkeep.Load()
 		if u == nil {
-			return nil
+			return
 		}
 		for place, b := range map[string]*adminapi.Backup{"local": u.Backup, "copy": u.BackupCopy} {
 			if b != nil {
@@ -128,9 +125,7 @@ func (r *Reporter) ObserveUpkeep(meter metric.Meter) error {
 		if u.Disk != nil {
 			o.ObserveFloat64(disk, u.Disk.Free)
 		}
-		return nil
 	}, lastBackup, disk)
-	return err
 }
 
 // ExamineUpkeep reports PostgreSQL's backups and disk. It is not an error if no backup is recorded, because the

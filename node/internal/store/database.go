@@ -147,9 +147,7 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*DB, error) {
 	db.transactions = fairshare.NewShares(connectionsPerCompany)
 	db.queries = fairshare.NewShares(connectionsPerCompany)
 	db.homeReads = homeReads{read: db.readHomes, turn: make(chan struct{}, 1)}
-	if db.metrics, err = newMetrics(deps.Meter); err != nil {
-		return nil, err
-	}
+	db.metrics = newMetrics(deps.Meter)
 
 	life, end := context.WithCancel(context.WithoutCancel(ctx))
 	db.dial = dbconn.Dialer(life, cfg.ConnectTimeout)

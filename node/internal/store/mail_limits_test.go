@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"testing"
 	"time"
 
@@ -13,8 +12,8 @@ import (
 func (m *mailroom) wantSent(ahead time.Duration, companyLimit, want int) {
 	m.tb.Helper()
 	m.ahead = ahead
-	sender, err := notify.New(notify.Config{CompanyLimit: companyLimit}, m.deps)
-	m.must(errors.Join(err, sender.Pass(m.ctx, string(foldHome), m.id)))
+	sender := notify.New(notify.Config{CompanyLimit: companyLimit}, m.deps)
+	m.must(sender.Pass(m.ctx, string(foldHome), m.id))
 	if got := len(m.box.Take()); got != want {
 		m.tb.Fatalf("after %s: %d messages, want %d", ahead, got, want)
 	}

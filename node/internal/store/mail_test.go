@@ -81,8 +81,8 @@ func (m *mailroom) request(employee string) attendance.ID {
 
 // pass uses a new sender each time, as after a failover.
 func (m *mailroom) pass() error {
-	sender, err := notify.New(notify.Config{BaseURL: "https://clock.example"}, m.deps)
-	return errors.Join(err, sender.Pass(m.ctx, string(foldHome), m.id))
+	sender := notify.New(notify.Config{BaseURL: "https://clock.example"}, m.deps)
+	return sender.Pass(m.ctx, string(foldHome), m.id)
 }
 
 // oneSwitch leaves the companies of other tests switched off. It lets the poll that follows it see every write.
@@ -102,8 +102,8 @@ func (m *mailroom) expect(people ...string) map[string]string {
 	m.tb.Helper()
 	deps := m.deps
 	deps.Store = oneSwitch{deps.Store, m}
-	sender, err := notify.New(notify.Config{BaseURL: "https://clock.example"}, deps)
-	m.must(errors.Join(err, sender.Round(m.ctx, string(foldHome))))
+	sender := notify.New(notify.Config{BaseURL: "https://clock.example"}, deps)
+	m.must(sender.Round(m.ctx, string(foldHome)))
 	var got []string
 	bodies := make(map[string]string)
 	for _, mail := range m.box.Take() {
@@ -302,8 +302,8 @@ func TestANewOwnerFindsTheEventsThatItHasSkipped(t *testing.T) {
 		m.exec(`INSERT INTO leave_requests VALUES ('us-east', $1, 'ben', gen_random_uuid(), '2030-01-01', '2030-01-01', 'pending', '{}', now(), now())`, m.id)
 		m.deps.Store = oneSwitch{m.deps.Store, m}
 		m.deps.Owns = func(_, company string) bool { return company == m.id && m.ahead == 50*time.Minute }
-		sender, err := notify.New(notify.Config{}, m.deps)
-		for m.must(err); m.ahead < time.Hour; m.ahead += 25 * time.Minute {
+		sender := notify.New(notify.Config{}, m.deps)
+		for ; m.ahead < time.Hour; m.ahead += 25 * time.Minute {
 			m.must(sender.Round(m.ctx, string(foldHome)))
 		}
 		if got := m.box.Take(); len(got) != 1 {

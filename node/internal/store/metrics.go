@@ -2,12 +2,12 @@ package store
 
 import (
 	"context"
-	"fmt"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 type metrics struct {
@@ -23,30 +23,22 @@ var retriedCauses = []dbconn.Cause{
 	dbconn.CauseLicence, dbconn.CauseStale, dbconn.CauseUnknown, dbconn.CauseUnresolved, dbconn.CauseWrongHost, dbconn.CauseUnconfirmed,
 }
 
-func newMetrics(provider metric.MeterProvider) (m metrics, err error) {
-	meter := provider.Meter("punchclock/crdb")
-	if m.retries, err = meter.Int64Counter("punchclock.database.retries", metric.WithUnit("{attempt}"),
-		metric.WithDescription("Database retries, by cause.")); err != nil {
-		return m, fmt.Errorf("database metrics: %w", err)
-	}
-	if m.rows, err = meter.Int64Counter("punchclock.database.punches", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches that this node tried to write, by home region and result: recorded, replayed or an error code.")); err != nil {
-		return m, fmt.Errorf("database metrics: %w", err)
-	}
-	if m.inTransit, err = meter.Int64Counter("punchclock.database.punches.in_transit", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches of companies that are moving, by home region.")); err != nil {
-		return m, fmt.Errorf("database metrics: %w", err)
-	}
-	if m.prepares, err = meter.Int64Counter("punchclock.database.prepares", metric.WithUnit("{statement}"),
-		metric.WithDescription("Statements that were prepared on a connection, by pool. Nodes prepare those for punches in advance.")); err != nil {
-		return m, fmt.Errorf("database metrics: %w", err)
-	}
+func newMetrics(provider metric.MeterProvider) (m metrics) {
+	meter := tracing.NewMeter(provider, "punchclock/crdb")
+	m.retries = meter.Int64Counter("punchclock.database.retries", "{attempt}",
+		"Database retries, by cause.")
+	m.rows = meter.Int64Counter("punchclock.database.punches", "{punch}",
+		"Punches that this node tried to write, by home region and result: recorded, replayed or an error code.")
+	m.inTransit = meter.Int64Counter("punchclock.database.punches.in_transit", "{punch}",
+		"Punches of companies that are moving, by home region.")
+	m.prepares = meter.Int64Counter("punchclock.database.prepares", "{statement}",
+		"Statements that were prepared on a connection, by pool. Nodes prepare those for punches in advance.")
 	// A counter must exist before the first failure, or an alert on its increase misses that failure.
 	for _, reason := range retriedCauses {
 		m.retries.Add(context.Background(), 0, metric.WithAttributes(attribute.String("cause", string(reason))))
 	}
 	m.inTransit.Add(context.Background(), 0)
-	return m, nil
+	return m
 }
 
 func (m metrics) countInTransit(ctx context.Context, home string, n int) {

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -86,8 +87,6 @@ const usageEvery = time.Second
 
 // sampleUsage takes samples until ctx ends, and a last one.
 func sampleUsage(ctx context.Context, begin time.Time, p Processes) (list []usage) {
-	ticker := time.NewTicker(usageEvery)
-	defer ticker.Stop()
 	last := usage{}
 	sample := func() {
 		u := usage{at: time.Since(begin), generator: ownCPU()}
@@ -98,15 +97,11 @@ func sampleUsage(ctx context.Context, begin time.Time, p Processes) (list []usag
 		last = u
 		list = append(list, u)
 	}
-	for {
+	for range routine.NowAndTicks(ctx, usageEvery) {
 		sample()
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			sample()
-			return list
-		}
 	}
+	sample()
+	return list
 }
 
 func ownCPU() time.Duration {

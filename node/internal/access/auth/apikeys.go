@@ -11,6 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 )
 
@@ -59,13 +60,8 @@ func (k *keyUses) run(ctx context.Context) {
 	if k == nil {
 		return
 	}
-	for tick := time.Tick(k.tempo.Poll(sessionPeriod)); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
-			k.flush(ctx)
-		}
+	for range routine.Ticks(ctx, k.tempo.Poll(sessionPeriod)) {
+		k.flush(ctx)
 	}
 }
 

@@ -119,9 +119,7 @@ func New(cfg Config, deps Deps) (*Verifier, error) {
 	if v.providers, err = newProviderSet(cfg, deps, func(outcome string) { v.keys.count(outcome) }); err != nil {
 		return nil, err
 	}
-	if err := v.register(deps.Meter.Meter("punchclock/auth")); err != nil {
-		return nil, fmt.Errorf("tokens: %w", err)
-	}
+	v.register(tracing.NewMeter(deps.Meter, "punchclock/auth"))
 	return v, nil
 }
 
@@ -143,42 +141,32 @@ func (v *Verifier) Start(ctx context.Context) error {
 	return nil
 }
 
-func (v *Verifier) register(meter metric.Meter) (err error) {
-	var checked tracing.Counters
-	_, err = meter.Int64ObservableCounter("punchclock.auth.tokens",
-		metric.WithUnit("{token}"), metric.WithDescription("Tokens checked, by outcome: cached, verified or refused."),
-		metric.WithInt64Callback(checked.Observe))
-	if err != nil {
-		return err
-	}
+func (v *Verifier) register(meter tracing.Meter) {
+	checked := meter.Counters("punchclock.auth.tokens", "{token}",
+		"Tokens checked, by outcome: cached, verified or refused.")
 	outcomeKey := attribute.Key("outcome")
 	v.fromCache = checked.With(outcomeKey.String("cached"))
 	v.accepted = checked.With(outcomeKey.String("verified"))
 	v.rejected = checked.With(outcomeKey.String("refused"))
-	refreshes, err := meter.Int64Counter("punchclock.auth.key_refreshes",
-		metric.WithUnit("{refresh}"), metric.WithDescription("Reads of the token keys, by outcome: read or failed."))
-	if err != nil {
-		return err
-	}
+	refreshes := meter.Int64Counter("punchclock.auth.key_refreshes", "{refresh}",
+		"Reads of the token keys, by outcome: read or failed.")
 	v.keys.count = func(name string) {
 		refreshes.Add(context.Background(), 1, metric.WithAttributes(outcomeKey.String(name)))
 	}
 
-	_, err = meter.Float64ObservableGauge("punchclock.auth.keys_age",
-		metric.WithUnit("s"), metric.WithDescription("Age of the token keys; missing until their source has answered."),
-		metric.WithFloat64Callback(func(_ context.Context, o metric.Float64Observer) error {
-			at := v.keys.refreshed.Load()
-			for _, p := range v.providers.list { // the oldest counts
-				if other := p.keys.refreshed.Load(); other != 0 && (at == 0 || other < at) {
-					at = other
-				}
+	age := meter.Float64ObservableGauge("punchclock.auth.keys_age", "s",
+		"Age of the token keys; missing until their source has answered.")
+	meter.Observe(func(_ context.Context, o metric.Observer) {
+		at := v.keys.refreshed.Load()
+		for _, p := range v.providers.list { // the oldest counts
+			if other := p.keys.refreshed.Load(); other != 0 && (at == 0 || other < at) {
+				at = other
 			}
-			if at != 0 {
-				o.Observe(v.clock().Sub(time.Unix(0, at)).Seconds())
-			}
-			return nil
-		}))
-	return err
+		}
+		if at != 0 {
+			o.ObserveFloat64(age, v.clock().Sub(time.Unix(0, at)).Seconds())
+		}
+	}, age)
 }
 
 // Close ends the refreshing and waits for its end. Verify goes on with the keys in memory.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/plumbing/lookback"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -55,7 +56,7 @@ type watch struct {
 func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Name) {
 	var polls sync.WaitGroup
 	defer polls.Wait()
-	for tick := time.Tick(g.tempo.Poll(pollEvery)); ; {
+	for range routine.NowAndTicks(ctx, g.tempo.Poll(pollEvery)) {
 		for _, home := range homes() {
 			first := &watch{guard: g, store: store, home: home, changes: lookback.Cursor{FullEvery: lookback.Never}}
 			// No list was read before the Guard was made, so that moment counts as the first poll.
@@ -68,11 +69,6 @@ func (g *Guard) Watch(ctx context.Context, store Store, homes func() []region.Na
 					_ = w.poll(ctx) // if the home is down, the requests that need it report the error
 				})
 			}
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
 		}
 	}
 }

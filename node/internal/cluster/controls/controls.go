@@ -233,14 +233,7 @@ func (c *Controls) applyMerged(ctx context.Context) {
 }
 
 func (c *Controls) poll(ctx context.Context) {
-	tick := time.NewTicker(c.cfg.PollEvery)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range routine.Ticks(ctx, c.cfg.PollEvery) {
 		attempt, cancel := context.WithTimeout(ctx, c.cfg.PollTimeout)
 		list, err := c.read(attempt)
 		cancel()

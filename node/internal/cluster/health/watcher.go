@@ -130,15 +130,8 @@ func (w *Watcher) ClockOffset() time.Duration { return time.Duration(w.offset.Lo
 func (w *Watcher) DatabaseAway() bool { return w.away.Load() }
 
 func (w *Watcher) watch(ctx context.Context) {
-	tick := time.NewTicker(w.cfg.CheckEvery)
-	defer tick.Stop()
 	answered := time.Now()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range routine.Ticks(ctx, w.cfg.CheckEvery) {
 		err := w.compareClocks(ctx)
 		if ctx.Err() != nil {
 			return

@@ -17,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Store stores homes and rows. It returns its refusals as *punch.Error.
@@ -100,17 +101,11 @@ func New(cfg Config, deps Deps) (*Mover, error) {
 	if m.deps.Progress == nil {
 		m.deps.Progress = func(Progress) {}
 	}
-	meter := deps.Meter.Meter("punchclock/move")
-	var err error
-	if m.rows, err = meter.Int64Counter("punchclock.move.rows", metric.WithUnit("{punch}"),
-		metric.WithDescription("Rows moved, by old and new home.")); err != nil {
-		return nil, fmt.Errorf("move: %w", err)
-	}
-	m.conflicts, err = meter.Int64Counter("punchclock.move.conflicts", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches whose rows differ between a company's two homes. Any conflict stops the move."))
-	if err != nil {
-		return nil, fmt.Errorf("move: %w", err)
-	}
+	meter := tracing.NewMeter(deps.Meter, "punchclock/move")
+	m.rows = meter.Int64Counter("punchclock.move.rows", "{punch}",
+		"Rows moved, by old and new home.")
+	m.conflicts = meter.Int64Counter("punchclock.move.conflicts", "{punch}",
+		"Punches whose rows differ between a company's two homes. Any conflict stops the move.")
 	return m, nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -88,14 +89,7 @@ func (k *Regions) Refresh(ctx context.Context) ([]region.Name, error) {
 
 // KeepFresh reads the list again whenever it has become old, until ctx ends.
 func (k *Regions) KeepFresh(ctx context.Context) {
-	tick := time.NewTicker(regionsRetry)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range routine.Ticks(ctx, regionsRetry) {
 		k.mu.Lock()
 		old := time.Since(k.readAt) >= regionsMaxAge
 		k.mu.Unlock()

@@ -17,6 +17,7 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -119,25 +120,17 @@ func New(cfg Config, deps Deps) (*Canary, error) {
 			c.paths = append(c.paths, path{entry: e.Name, home: h.Region, client: sender})
 		}
 	}
-	var err error
-	c.metrics, err = newMetrics(deps.Meter, c.paths)
-	return c, err
+	c.metrics = newMetrics(deps.Meter, c.paths)
+	return c, nil
 }
 
 // Run checks all paths now and then at each interval, until ctx ends. It logs failures and counts everything.
 func (c *Canary) Run(ctx context.Context) {
-	ticks := time.NewTicker(c.cfg.Every)
-	defer ticks.Stop()
-	for {
+	for range routine.NowAndTicks(ctx, c.cfg.Every) {
 		for _, r := range c.Check(ctx) {
 			if r.Err != nil && ctx.Err() == nil {
 				c.log.ErrorContext(ctx, "a punch from outside has failed", "entry", r.Entry, "home", r.Home, "took", r.Took.String(), "error", r.Err)
 			}
-		}
-		select {
-		case <-ticks.C:
-		case <-ctx.Done():
-			return
 		}
 	}
 }

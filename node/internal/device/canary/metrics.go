@@ -3,11 +3,12 @@ package canary
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // The outcomes of a check.
@@ -24,28 +25,24 @@ type metrics struct {
 	last     metric.Float64Gauge
 }
 
-func newMetrics(provider metric.MeterProvider, paths []path) (*metrics, error) {
-	meter := provider.Meter("punchclock/canary")
+func newMetrics(provider metric.MeterProvider, paths []path) *metrics {
+	meter := tracing.NewMeter(provider, "punchclock/canary")
 	m := &metrics{}
-	var errs [4]error
-	m.punches, errs[0] = meter.Int64Counter("punchclock.canary.punches", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches of `punchclock canary`, by entry, home region and outcome: recorded, failed, or missing after a receipt."))
-	m.duration, errs[1] = meter.Float64Histogram("punchclock.canary.punch.duration", metric.WithUnit("s"),
-		metric.WithDescription("Time from when the canary sends a punch until it gets the receipt or gives up, including connecting and retries."))
-	m.working, errs[2] = meter.Int64Gauge("punchclock.canary.working", metric.WithUnit("{path}"),
-		metric.WithDescription("1 if the last punch through the entry to the home was recorded and read back, else 0."))
-	m.last, errs[3] = meter.Float64Gauge("punchclock.canary.last_check", metric.WithUnit("s"),
-		metric.WithDescription("When the last check ended, in Unix time."))
-	if err := errors.Join(errs[:]...); err != nil {
-		return nil, fmt.Errorf("canary metrics: %w", err)
-	}
+	m.punches = meter.Int64Counter("punchclock.canary.punches", "{punch}",
+		"Punches of `punchclock canary`, by entry, home region and outcome: recorded, failed, or missing after a receipt.")
+	m.duration = meter.Float64Histogram("punchclock.canary.punch.duration", "s",
+		"Time from when the canary sends a punch until it gets the receipt or gives up, including connecting and retries.")
+	m.working = meter.Int64Gauge("punchclock.canary.working", "{path}",
+		"1 if the last punch through the entry to the home was recorded and read back, else 0.")
+	m.last = meter.Float64Gauge("punchclock.canary.last_check", "s",
+		"When the last check ended, in Unix time.")
 	for _, p := range paths {
 		// Start each series at 0, because Prometheus's rate() misses the first value of a series.
 		for _, outcome := range []string{recorded, failed, missing} {
 			m.punches.Add(context.Background(), 0, labels(p.entry, p.home), metric.WithAttributes(attribute.String("outcome", outcome)))
 		}
 	}
-	return m, nil
+	return m
 }
 
 func labels(entry, home string) metric.MeasurementOption {

@@ -76,7 +76,8 @@ func New(cfg Config, deps Deps) (*Gateway, error) {
 		}
 		g.devices[serial] = d
 	}
-	return g, g.observe()
+	g.observe()
+	return g, nil
 }
 
 // Run listens and serves until ctx ends. Punches that wait then stay on the disk.

@@ -2,8 +2,6 @@ package gateway
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"maps"
 	"net/http"
 	"net/netip"
@@ -13,6 +11,8 @@ import (
 	"github.com/go-json-experiment/json"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
+
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // status is what GET /status shows.
@@ -70,19 +70,15 @@ func (g *Gateway) status(ctx context.Context) status {
 }
 
 // observe makes metrics of the status. None has a label for the terminal: a gateway may serve a thousand.
-func (g *Gateway) observe() error {
-	meter := g.deps.Meter.Meter("punchclock/gateway")
-	var errs [4]error
-	refused, err := meter.Int64ObservableCounter("punchclock.gateway.refused", metric.WithUnit("{request}"),
-		metric.WithDescription("Requests of terminals that are not in the settings of `punchclock gateway`."))
-	errs[0] = err
-	events, err := meter.Int64ObservableGauge("punchclock.gateway.events", metric.WithUnit("{event}"),
-		metric.WithDescription("Time clock events without a receipt, by state: waiting, quarantined (refused for good) or aside (unreadable lines)."))
-	errs[1] = err
-	terminals, err := meter.Int64ObservableGauge("punchclock.gateway.terminals", metric.WithUnit("{terminal}"),
-		metric.WithDescription("Terminals in the settings, by state: connected, silent for 2 minutes, or failed because of access-control mode or an unreadable folder."))
-	errs[2] = err
-	_, errs[3] = meter.RegisterCallback(func(ctx context.Context, o metric.Observer) error {
+func (g *Gateway) observe() {
+	meter := tracing.NewMeter(g.deps.Meter, "punchclock/gateway")
+	refused := meter.Int64ObservableCounter("punchclock.gateway.refused", "{request}",
+		"Requests of terminals that are not in the settings of `punchclock gateway`.")
+	events := meter.Int64ObservableGauge("punchclock.gateway.events", "{event}",
+		"Time clock events without a receipt, by state: waiting, quarantined (refused for good) or aside (unreadable lines).")
+	terminals := meter.Int64ObservableGauge("punchclock.gateway.terminals", "{terminal}",
+		"Terminals in the settings, by state: connected, silent for 2 minutes, or failed because of access-control mode or an unreadable folder.")
+	meter.Observe(func(ctx context.Context, o metric.Observer) {
 		s := g.status(ctx)
 		o.ObserveInt64(refused, int64(s.Refused))
 		kept := map[string]int{"waiting": 0, "quarantined": 0, "aside": 0}
@@ -99,12 +95,7 @@ func (g *Gateway) observe() error {
 				o.ObserveInt64(gauge, int64(n), metric.WithAttributes(attribute.String("state", state)))
 			}
 		}
-		return nil
 	}, refused, events, terminals)
-	if err := errors.Join(errs[:]...); err != nil {
-		return fmt.Errorf("gateway metrics: %w", err)
-	}
-	return nil
 }
 
 func (t *terminalStatus) state(now time.Time) string {

@@ -116,11 +116,7 @@ func New(cfg Config, deps Deps) (*Batcher, error) {
 		cfg: cfg, writer: deps.Writer, observe: deps.Observer, log: deps.Log, tracer: deps.Tracer.Tracer("punchclock/batcher"), running: ctx, stop: cancel,
 		window: window{held: make(map[string]int)},
 	}
-	var err error
-	if b.metrics, err = newInstruments(deps.Meter, cfg, b); err != nil {
-		cancel()
-		return nil, err
-	}
+	b.metrics = newInstruments(deps.Meter, cfg, b)
 	return b, nil
 }
 
@@ -314,7 +310,7 @@ func (b *Batcher) Close(ctx context.Context) error {
 	b.mu.Lock()
 	b.closed = true
 	b.mu.Unlock()
-	defer b.metrics.close()
+	defer b.metrics.stop()
 	defer b.stop()
 	done := make(chan struct{})
 	go func() {

@@ -133,10 +133,6 @@ func New(cfg Config, deps Deps) (*Dispatch, error) {
 		cfg: cfg, deps: deps, tracer: deps.Tracer.Tracer("punchclock/dispatch"),
 		failedCalls: rate.Sometimes{Interval: time.Second},
 	}
-	var err error
-	if d.metrics, err = newInstruments(deps.Meter); err != nil {
-		return nil, err
-	}
 	d.breakers = newBreakers(deps.Present, func(node string, open bool) {
 		deps.Log.Warn("circuit breaker of a peer", "peer", node, "open", open)
 	})
@@ -144,7 +140,8 @@ func New(cfg Config, deps Deps) (*Dispatch, error) {
 	d.remote = batchers{timeout: cfg.CallTimeout, open: func(_ context.Context, home region.Name) (Batcher, error) {
 		return deps.OpenRemote(home, &forwarder{dispatch: d, home: home, retries: new(budget)})
 	}}
-	return d, d.metrics.observe(d.breakers)
+	d.metrics = newInstruments(deps.Meter, d.breakers)
+	return d, nil
 }
 
 // candidates orders the nodes that may take a punch of the home, without the nodes whose circuit breaker is open.

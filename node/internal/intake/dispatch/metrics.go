@@ -2,8 +2,6 @@ package dispatch
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"sync"
 
 	"go.opentelemetry.io/otel/attribute"
@@ -14,7 +12,6 @@ import (
 )
 
 type instruments struct {
-	meter     metric.Meter
 	routed    *tracing.Counters
 	forwarded metric.Int64Counter
 	staleHome metric.Int64Counter
@@ -29,36 +26,18 @@ type destination struct {
 	local bool
 }
 
-func newInstruments(provider metric.MeterProvider) (instruments, error) {
-	m := instruments{
-		meter: provider.Meter("punchclock/dispatch"), routed: new(tracing.Counters),
-		mu: new(sync.RWMutex), destinations: make(map[destination]*tracing.Counter),
-	}
-	var errs [3]error
-	_, errs[0] = m.meter.Int64ObservableCounter("punchclock.dispatch.routed", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches by home, and whether this node writes them."), metric.WithInt64Callback(m.routed.Observe))
-	m.forwarded, errs[1] = m.meter.Int64Counter("punchclock.peer.forwarded", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches sent to other nodes, by target region and result."))
-	m.staleHome, errs[2] = m.meter.Int64Counter("punchclock.dispatch.stale_home", metric.WithUnit("{punch}"),
-		metric.WithDescription("Punches that were sent to a company's former home, because this node had not yet learned of its move."))
-	if err := errors.Join(errs[:]...); err != nil {
-		return m, fmt.Errorf("dispatch metrics: %w", err)
-	}
-	return m, nil
-}
-
-// observe shows the circuit breakers that are not closed.
-func (m *instruments) observe(bs *breakers) error {
-	_, err := m.meter.Int64ObservableGauge("punchclock.dispatch.open_circuits", metric.WithUnit("{peer}"),
-		metric.WithDescription("Peers whose circuit breaker is open."),
-		metric.WithInt64Callback(func(_ context.Context, o metric.Int64Observer) error {
-			o.Observe(int64(len(bs.open())))
-			return nil
-		}))
-	if err != nil {
-		return fmt.Errorf("dispatch metrics: %w", err)
-	}
-	return nil
+func newInstruments(provider metric.MeterProvider, bs *breakers) instruments {
+	meter := tracing.NewMeter(provider, "punchclock/dispatch")
+	m := instruments{mu: new(sync.RWMutex), destinations: make(map[destination]*tracing.Counter)}
+	m.routed = meter.Counters("punchclock.dispatch.routed", "{punch}",
+		"Punches by home, and whether this node writes them.")
+	m.forwarded = meter.Int64Counter("punchclock.peer.forwarded", "{punch}",
+		"Punches sent to other nodes, by target region and result.")
+	m.staleHome = meter.Int64Counter("punchclock.dispatch.stale_home", "{punch}",
+		"Punches that were sent to a company's former home, because this node had not yet learned of its move.")
+	meter.ReadGauge("punchclock.dispatch.open_circuits", "{peer}",
+		"Peers whose circuit breaker is open.", func() int64 { return int64(len(bs.open())) })
+	return m
 }
 
 func (m *instruments) countRouted(to destination) {

@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 // Store is the database as a Tracker needs it.
@@ -162,7 +163,8 @@ func New(cfg Config, deps Deps) (*Tracker, error) {
 	for i := range t.parts {
 		t.parts[i].sources = make(map[key]*source)
 	}
-	return t, t.metrics.register(deps.Meter.Meter("punchclock/sources"), t.held.Load)
+	t.metrics.register(tracing.NewMeter(deps.Meter, "punchclock/sources"), t.held.Load)
+	return t, nil
 }
 
 // find returns the entry of a source, creating it if necessary. It returns nil if Config.MaxSources has been reached.

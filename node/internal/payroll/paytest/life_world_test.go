@@ -104,8 +104,7 @@ func (w *world) startPhone(t *testing.T) {
 // serve starts the company's API with the present content of its key file.
 func (l *life) serve() {
 	db := l.asNode
-	sealer, err := sealing.New(l.keyFile, sealing.Deps{Store: db, Log: noLog, Meter: noMeter})
-	must(l.t, err)
+	sealer := sealing.New(l.keyFile, sealing.Deps{Store: db, Log: noLog, Meter: noMeter})
 	reads := dispatch.Reads{Directory: l.directory, Store: db}
 	deps := standin.Deps()
 	deps.Store = db

@@ -17,6 +17,8 @@ import (
 	"go.opentelemetry.io/otel/metric"
 	"golang.org/x/crypto/acme/autocert"
 	"golang.org/x/time/rate"
+
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
 
 // Files are the files of one use of TLS: a certificate with its key, CA certificates, or both. A file with an empty path
@@ -84,10 +86,7 @@ func New(cfg Config, deps Deps) (*Set, error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Set{log: deps.Log, refusalLog: rate.Sometimes{Interval: refusalLogEvery}, stop: stop, stopped: ctx}
-	if err := s.observe(deps.Meter); err != nil {
-		stop()
-		return nil, err
-	}
+	s.observe(deps.Meter)
 	s.loops.Go(func() { s.watch(ctx, cfg.CheckEvery) })
 	return s, nil
 }
@@ -96,7 +95,7 @@ func New(cfg Config, deps Deps) (*Set, error) {
 func (s *Set) Close() {
 	s.stop()
 	s.loops.Wait()
-	s.metrics.unregister()
+	s.metrics.stop()
 }
 
 // Source is one use of TLS, with the last valid content of its files.
@@ -157,16 +156,9 @@ func (s *Set) all() []*Source {
 }
 
 func (s *Set) watch(ctx context.Context, every time.Duration) {
-	tick := time.NewTicker(every)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			for _, source := range s.all() {
-				source.refresh(ctx)
-			}
+	for range routine.Ticks(ctx, every) {
+		for _, source := range s.all() {
+			source.refresh(ctx)
 		}
 	}
 }

@@ -1,10 +1,11 @@
-// Package routine has the two things that a node's goroutines share: a sleep that a context ends, and a guard against
-// panics. It schedules nothing, and knows nothing of the work that it runs.
+// Package routine has what a node's goroutines share: a sleep and ticks that a context ends, and a guard against panics.
+// It knows nothing of the work that it runs.
 package routine
 
 import (
 	"context"
 	"fmt"
+	"iter"
 	"runtime/debug"
 	"sync"
 	"time"
@@ -21,6 +22,31 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 		}
 	}
 	return ctx.Err() == nil
+}
+
+// Ticks yields at each interval until ctx ends. As with time.Ticker, a loop that is too slow misses ticks.
+func Ticks(ctx context.Context, every time.Duration) iter.Seq[time.Time] {
+	return func(yield func(time.Time) bool) {
+		for tick := time.Tick(every); ; {
+			select {
+			case <-ctx.Done():
+				return
+			case now := <-tick:
+				if !yield(now) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// NowAndTicks yields at once, and then as Ticks does.
+func NowAndTicks(ctx context.Context, every time.Duration) iter.Seq[time.Time] {
+	return func(yield func(time.Time) bool) {
+		if yield(time.Now()) {
+			Ticks(ctx, every)(yield)
+		}
+	}
 }
 
 // PanicError is a panic that Safely has stopped. Its text includes the stack, so it belongs in a log and not in a response.

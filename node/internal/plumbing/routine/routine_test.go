@@ -3,6 +3,8 @@ package routine
 import (
 	"context"
 	"errors"
+	"iter"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -42,4 +44,32 @@ func TestAPanicInAGroupBecomesItsError(t *testing.T) {
 	if !ok || stopped.Cause != "broken" || !strings.Contains(stopped.Stack, "routine_test.go") || !finished {
 		t.Errorf("got %v, and the other goroutine finished: %t; want the panic with its stack, and true", err, finished)
 	}
+}
+
+func TestTicksEndWithTheirContextOrTheirLoop(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for name, c := range map[string]struct {
+			ticks func(context.Context, time.Duration) iter.Seq[time.Time]
+			most  int
+			want  []float64
+		}{
+			"ticks":                {Ticks, 9, []float64{2, 4}},
+			"now and ticks":        {NowAndTicks, 9, []float64{0, 2, 4}},
+			"a break at once":      {NowAndTicks, 1, []float64{0}},
+			"a break after a tick": {NowAndTicks, 2, []float64{0, 2}},
+		} {
+			began := time.Now()
+			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+			var got []float64
+			for now := range c.ticks(ctx, 2*time.Second) {
+				if got = append(got, now.Sub(began).Seconds()); len(got) == c.most {
+					break
+				}
+			}
+			cancel()
+			if !slices.Equal(got, c.want) {
+				t.Errorf("%s: ticks after %v s, want %v", name, got, c.want)
+			}
+		}
+	})
 }

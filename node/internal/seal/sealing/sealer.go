@@ -4,7 +4,6 @@ package sealing
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -20,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
+	"github.com/punchclock/punchclock/tracing"
 )
 
 const (
@@ -69,21 +69,17 @@ type job struct{ home, company string }
 
 // New returns a Sealer that signs with the keys in keyFile. A file that cannot be used is logged and read again at each
 // poll instead of causing an error, because it must not keep a node from taking punches.
-func New(keyFile string, deps Deps) (*Sealer, error) {
+func New(keyFile string, deps Deps) *Sealer {
 	s := &Sealer{deps: deps, keyFile: keyFile, woken: make(chan job, duePage), searched: make(map[string]lookback.Cursor)}
-	meter := deps.Meter.Meter("punchclock/sealing")
-	var err1, err2 error
-	s.entries, err1 = meter.Int64Counter("punchclock.seals.entries", metric.WithUnit("{entry}"),
-		metric.WithDescription("Entries that this node has appended to companies' logs of sealed records."))
-	s.failures, err2 = meter.Int64Counter("punchclock.seals.failures", metric.WithUnit("{failure}"),
-		metric.WithDescription("Failed attempts to seal, or to read the key file."))
-	if err := errors.Join(err1, err2); err != nil {
-		return nil, fmt.Errorf("sealing metrics: %w", err)
-	}
+	meter := tracing.NewMeter(deps.Meter, "punchclock/sealing")
+	s.entries = meter.Int64Counter("punchclock.seals.entries", "{entry}",
+		"Entries that this node has appended to companies' logs of sealed records.")
+	s.failures = meter.Int64Counter("punchclock.seals.failures", "{failure}",
+		"Failed attempts to seal, or to read the key file.")
 	s.failures.Add(context.Background(), 0)
 	s.entries.Add(context.Background(), 0)
 	s.loadKeys(context.Background())
-	return s, nil
+	return s
 }
 
 // loadKeys keeps the last good keys while the file is bad.

@@ -8,7 +8,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -73,15 +72,12 @@ type Forwarder struct {
 }
 
 // New makes a Forwarder.
-func New(deps Deps) (*Forwarder, error) {
-	requests, err := deps.Meter.Meter("punchclock/forward").Int64Counter("punchclock.forward.requests", metric.WithUnit("{request}"),
-		metric.WithDescription("Requests for another region's data: forwarded, local (no peer took it) or lost (no response)."))
-	if err != nil {
-		return nil, fmt.Errorf("forwarding metrics: %w", err)
-	}
+func New(deps Deps) *Forwarder {
+	requests := tracing.NewMeter(deps.Meter, "punchclock/forward").Int64Counter("punchclock.forward.requests", "{request}",
+		"Requests for another region's data: forwarded, local (no peer took it) or lost (no response).")
 	const doubtsPerSecond = 2
 	doubts := rate.NewLimiter(doubtsPerSecond, doubtsPerSecond)
-	return &Forwarder{deps: deps, tracer: deps.Tracer.Tracer("punchclock/forward"), requests: requests, doubts: doubts}, nil
+	return &Forwarder{deps: deps, tracer: deps.Tracer.Tracer("punchclock/forward"), requests: requests, doubts: doubts}
 }
 
 // Request is an HTTP request with what the API knows about it.

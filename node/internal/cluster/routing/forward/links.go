@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -77,17 +78,12 @@ func (f *Forwarder) Run(ctx context.Context) {
 	defer f.relink(nil)
 	var probes sync.WaitGroup
 	defer probes.Wait()
-	for tick := time.Tick(probeEvery); ; {
+	for range routine.NowAndTicks(ctx, probeEvery) {
 		for _, l := range f.relink(f.deps.Placement.AllPeers()) {
 			if (!l.up.Load() || time.Since(l.probed) >= reprobeAfter) && l.probing.CompareAndSwap(false, true) {
 				l.probed = time.Now()
 				probes.Go(func() { l.probe(ctx, f.deps.Release) })
 			}
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
 		}
 	}
 }
