@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/cluster/forecast"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // degradeCommand is `punchclock degrade`.
@@ -116,9 +117,7 @@ func peakEnds(path string, now time.Time) (map[string]time.Time, error) {
 			if err != nil {
 				return nil, fmt.Errorf("peak %d of %s: %w", i+1, name, err)
 			}
-			if end.After(ends[name]) {
-				ends[name] = end
-			}
+			ends[name] = times.Later(end, ends[name])
 		}
 	}
 	return ends, nil

@@ -15,6 +15,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/client"
 	"github.com/punchclock/punchclock/node/internal/access/bearer"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
@@ -282,9 +283,7 @@ func (in *punchImport) run(ctx context.Context, f *punchfile.File, compared *pun
 // batch marks the terminal as complete up to the file's newest punch, unless the user named no source.
 func (in *punchImport) reporting(ctx context.Context, batch []terminal.Punch, last bool) context.Context {
 	for i := range batch {
-		if batch[i].At.After(in.newest) {
-			in.newest = batch[i].At
-		}
+		in.newest = times.Later(batch[i].At, in.newest)
 	}
 	w := punch.Waiting{Source: in.terminal, Until: in.newest}
 	if !last || in.terminal == "" {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -45,7 +46,7 @@ func (a *API) dayEvents(c *call) (reply, error) {
 	var told time.Time // time of the last write; zero until the headers are sent
 	end := time.Now().Add(time.Duration(float64(a.eventsFor) * (0.8 + 0.2*rand.Float64())))
 	for a.sendsEvents() && c.ctx.Err() == nil && time.Now().Before(end) {
-		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))
+		ctx, cancel := context.WithDeadline(c.ctx, times.Earlier(end, time.Now().Add(changesWaitSlice)))
 		last, err := a.deps.Feed.Wait(ctx, c.caller.Company, seen)
 		cancel()
 		if err == nil {

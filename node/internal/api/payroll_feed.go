@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/feed"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -113,7 +114,7 @@ func (a *API) awaitChange(c *call, q changesQuery) error {
 	// The time since the request arrived is deducted, because it may already have waited at a peer that then failed.
 	end := time.Now().Add(q.wait - max(0, a.deps.Clock().Sub(c.at)))
 	for !a.deps.Draining() && c.ctx.Err() == nil && time.Now().Before(end) {
-		ctx, cancel := context.WithDeadline(c.ctx, earlier(end, time.Now().Add(changesWaitSlice)))
+		ctx, cancel := context.WithDeadline(c.ctx, times.Earlier(end, time.Now().Add(changesWaitSlice)))
 		last, err := a.deps.Feed.Wait(ctx, c.caller.Company, q.after)
 		cancel()
 		if err != nil || last > q.after {
@@ -121,13 +122,6 @@ func (a *API) awaitChange(c *call, q changesQuery) error {
 		}
 	}
 	return nil
-}
-
-func earlier(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
 }
 
 // writeChanges writes the changes, and the number that the caller should pass as after in its next request.

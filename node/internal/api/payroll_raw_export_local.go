@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // localPunches is an ExportStore that selects punches by their date in the time zone of the person for whom they count.
@@ -39,9 +40,7 @@ func (a *API) localExport(c *call, home string, co *company, q *feed.ExportQuery
 		if q.Start.IsZero() || s.Start.Before(q.Start) {
 			q.Start = s.Start
 		}
-		if s.End.After(q.End) {
-			q.End = s.End
-		}
+		q.End = times.Later(s.End, q.End)
 	}
 	cover([2]string{})
 	l.zones, err = a.store.ZonesOn(c.ctx, home, q.Company, q.From, q.To+1)

@@ -8,6 +8,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // queue holds the employees and dates of one home that are waiting for a fold. Touches for the same employee and week are
@@ -223,9 +224,7 @@ func (q *queue) take(due time.Time, limit int) (touches []touch, next time.Time)
 func (q *queue) rewind(now time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.filled.After(now) {
-		q.filled = now
-	}
+	q.filled = times.Earlier(now, q.filled)
 }
 
 // filledBefore reports whether companies have been waiting for their turns without a break since before a time.

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -165,9 +166,7 @@ func (f *File) cover(at time.Time) {
 	if f.from.IsZero() || at.Before(f.from) {
 		f.from = at
 	}
-	if at.After(f.to) {
-		f.to = at
-	}
+	f.to = times.Later(at, f.to)
 }
 
 // Lines counts the punches and the refused lines.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -84,12 +85,8 @@ func spanOf(day *attendance.RosterDay, s *attendance.Shift) (start, end time.Tim
 	loc := left.From.Location()
 	start = Instant(day.Date, s.Start, loc)
 	end = Instant(day.Date, s.Start+attendance.Clock(minutes(s.Start, s.End)), loc)
-	if start.Before(left.From) {
-		start = left.From
-	}
-	if end.After(left.Until) {
-		end = left.Until
-	}
+	start = times.Later(left.From, start)
+	end = times.Earlier(left.Until, end)
 	return start, end
 }
 

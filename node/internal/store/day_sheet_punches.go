@@ -12,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -181,9 +182,7 @@ func (l *sheetLoader) queuePunchesOf(
 		l.each(owner, func(r *fold.Row) {
 			r.Punches = punches
 			for _, t := range [...]time.Time{recordedAt, since} {
-				if t.After(r.NewestPunch) {
-					r.NewestPunch = t
-				}
+				r.NewestPunch = times.Later(t, r.NewestPunch)
 			}
 		})
 		return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -67,12 +68,8 @@ func (l *visitLoader) prepare(visits []VisitQuery) {
 		if !q.HasOlderPunches() {
 			l.people[key].needsOlder = true
 		}
-		if q.Now.Before(l.earliest) {
-			l.earliest = q.Now
-		}
-		if q.Now.After(l.latest) {
-			l.latest = q.Now
-		}
+		l.earliest = times.Earlier(q.Now, l.earliest)
+		l.latest = times.Later(q.Now, l.latest)
 		own := plannedDates(q)
 		l.planned = daySpan{min(l.planned.first, own.first), max(l.planned.last, own.last)}
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -218,7 +219,7 @@ func (s *session) runPart(ctx context.Context, p *part, deadline time.Time) erro
 
 func (s *session) runLimited(ctx context.Context, p *part, run *partRun, deadline time.Time) error {
 	began := time.Now()
-	limited, cancel := context.WithDeadline(ctx, earlier(deadline, began.Add(s.cmd.partLimit())))
+	limited, cancel := context.WithDeadline(ctx, times.Earlier(deadline, began.Add(s.cmd.partLimit())))
 	defer cancel()
 	stolen := load.Stolen(serverCore)
 	err := p.run(limited, s, run)
@@ -233,11 +234,4 @@ func (s *session) runLimited(ctx context.Context, p *part, run *partRun, deadlin
 		err = errors.Join(err, fmt.Errorf("a server of the database has ended: %w", ended))
 	}
 	return err
-}
-
-func earlier(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
@@ -112,7 +113,7 @@ func (r *run) breakAndFailOver(ctx context.Context) error {
 	if err := cmp.Or(broke, <-done); err != nil {
 		return err
 	}
-	r.failover = &Failover{From: s.primary, To: commit.Region, Accepted: commit.At, Patroni: commit.At.Sub(later(r.now().Breaking, s.diedAt))}
+	r.failover = &Failover{From: s.primary, To: commit.Region, Accepted: commit.At, Patroni: commit.At.Sub(times.Later(r.now().Breaking, s.diedAt))}
 	s.say("%s accepts writes, %s after the fault", commit.Region, brief(r.failover.Patroni))
 	return nil
 }
@@ -137,7 +138,7 @@ func (r *run) awaitRejoin(ctx context.Context) {
 func gapsSince(all []load.Outcome, homes, entries []string, since time.Time) []Gap {
 	rest := only(all, func(o *load.Outcome) bool { return o.Settled.After(since) })
 	for i := range rest {
-		rest[i].Due = later(rest[i].Due, since)
+		rest[i].Due = times.Later(rest[i].Due, since)
 	}
 	return gaps(rest, homes, entries, &Moments{Breaking: since})
 }

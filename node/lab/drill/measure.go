@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/load"
 )
 
@@ -173,7 +174,7 @@ func longestGap(outcomes []load.Outcome, breaking time.Time) (longest Gap) {
 		}
 	}
 	note := func(last time.Time, next int, until time.Time, open bool) {
-		from := later(last, waiting[next])
+		from := times.Later(last, waiting[next])
 		if took := until.Sub(from); until.After(breaking) && (open || took > longest.Took) {
 			longest.From = from
 			longest.Took = took
@@ -196,13 +197,6 @@ func longestGap(outcomes []load.Outcome, breaking time.Time) (longest Gap) {
 		note(last, next, outcomes[len(outcomes)-1].Settled, true)
 	}
 	return longest
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }
 
 // clockTolerance is far more than the clocks of healthy machines differ, and far less than wrongBy.

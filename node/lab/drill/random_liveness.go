@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
 
@@ -71,7 +72,7 @@ func (l *liveness) observe(o observation) (found []workload.Violation) {
 		}
 		if needsLock && o.abandoned[p.Company] && !s.locked {
 			// The node is to blame from the moment at which it fell silent, and not for the users' pause before that.
-			s.since = later(s.since, o.at.Add(-abandonedAfter-observeEvery))
+			s.since = times.Later(s.since, o.at.Add(-abandonedAfter-observeEvery))
 			s.locked = true
 		}
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
@@ -86,7 +87,7 @@ func (r *randomRun) execute(ctx context.Context) ([]workload.Violation, error) {
 	r.users.TryEverything(healed)
 	r.note("every journey has been tried again")
 	// The nodes get a moment to respond even if the journeys have used up the time.
-	meeting, cancel := context.WithDeadline(ctx, later(deadline, time.Now().Add(answerWithin)))
+	meeting, cancel := context.WithDeadline(ctx, times.Later(deadline, time.Now().Add(answerWithin)))
 	defer cancel()
 	if err := r.whole(meeting); err != nil {
 		found = append(found, workload.Violation{Rule: healsInTime, Company: "all companies", Detail: err.Error()})

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/client"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -217,9 +218,7 @@ const (
 func (f *fleet) untilNext(arrivals []arrival) time.Duration {
 	next := time.Now().Add(idleWait)
 	earlier := func(t time.Time) {
-		if t.Before(next) {
-			next = t
-		}
+		next = times.Earlier(t, next)
 	}
 	if len(arrivals) > 0 {
 		earlier(f.tally.begin.Add(arrivals[0].at))

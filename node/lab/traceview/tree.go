@@ -9,6 +9,8 @@ import (
 	"text/tabwriter"
 	"time"
 	"unicode"
+
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 const (
@@ -36,9 +38,7 @@ func writeTable(out *strings.Builder, t Trace) {
 	first := t.Spans[0].Start
 	last := t.Spans[0].End
 	for _, s := range t.Spans {
-		if s.End.After(last) {
-			last = s.End
-		}
+		last = times.Later(s.End, last)
 	}
 	fmt.Fprintf(out, "trace %s: %d spans in %d processes, %s ms\n",
 		t.ID, len(t.Spans), len(t.Processes()), millis(max(0, last.Sub(first))))

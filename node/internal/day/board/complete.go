@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // Complete works out how far the dates that end at end are complete at the time now. A source may be silent for
@@ -13,7 +14,7 @@ import (
 // so for a company without terminals the dates are complete as soon as they are over.
 func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) Completeness {
 	var c Completeness
-	need := earlier(now.Add(-silentAfter), end)
+	need := times.Earlier(now.Add(-silentAfter), end)
 	if end.Before(now) { // an ended date needs a report from after its end
 		need = end
 	}
@@ -22,7 +23,7 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		if !s.Expected(now) {
 			continue
 		}
-		until := earlier(s.CompleteUntil(), end)
+		until := times.Earlier(s.CompleteUntil(), end)
 		if c.Until.IsZero() || until.Before(c.Until) {
 			c.Until = until
 		}
@@ -37,7 +38,7 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		}
 	}
 	if !slices.ContainsFunc(sources, func(s Source) bool { return s.Expected(now) }) {
-		c.Until = earlier(now.Truncate(time.Minute), end) // whole minutes, so that a response keeps its ETag meanwhile
+		c.Until = times.Earlier(now.Truncate(time.Minute), end) // whole minutes, so that a response keeps its ETag meanwhile
 		c.Apart = c.Until
 	}
 	c.Complete = !lacking && !c.Until.IsZero() && !c.Until.Before(end)
@@ -45,13 +46,6 @@ func Complete(sources []Source, end, now time.Time, silentAfter time.Duration) C
 		return cmp.Or(a.CompleteUntil().Compare(b.CompleteUntil()), cmp.Compare(a.Name, b.Name))
 	})
 	return c
-}
-
-func earlier(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
 }
 
 // EndOf returns when a date is over for a company, which is at the day boundary of the next date. Shifts can move an

@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/direction"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // Unsettled says what can still change the days of a period after the boundary of its last date.
@@ -27,8 +28,8 @@ func (u *Unsettled) Note(day *attendance.Day) {
 		open := s.State == attendance.SessionOpen
 		u.Open = u.Open || open
 		if open || s.State == attendance.SessionMissingOut {
-			u.LatestIn = later(u.LatestIn, s.Start)
-			u.outDue = later(u.outDue, direction.OutDue(day))
+			u.LatestIn = times.Later(u.LatestIn, s.Start)
+			u.outDue = times.Later(u.outDue, direction.OutDue(day))
 		}
 	}
 }
@@ -40,9 +41,9 @@ func (u *Unsettled) End(d attendance.Date, s attendance.Settings, loc *time.Loca
 	end := EndOf(d, s, loc)
 	in := u.LatestIn
 	if u.Unread {
-		in = later(in, end)
+		in = times.Later(in, end)
 	}
-	end = later(later(end, u.outDue), in.Add(time.Duration(s.LongestSessionMinutes)*time.Minute))
+	end = times.Later(times.Later(end, u.outDue), in.Add(time.Duration(s.LongestSessionMinutes)*time.Minute))
 	inForce := make(map[string]*attendance.Schedule)
 	for i := range u.Schedules {
 		if v := &u.Schedules[i]; v.EffectiveFrom <= d && len(v.Cycle) > 0 {
@@ -60,15 +61,8 @@ func (u *Unsettled) End(d attendance.Date, s attendance.Settings, loc *time.Loca
 			shift = shift.Next
 		}
 		if shift != nil && shift.End <= shift.Start {
-			end = later(end, time.Date(next.Year(), next.Month(), next.Day(), 0, int(shift.End)+shift.StartWindowMinutes, 0, 0, loc))
+			end = times.Later(end, time.Date(next.Year(), next.Month(), next.Day(), 0, int(shift.End)+shift.StartWindowMinutes, 0, 0, loc))
 		}
 	}
 	return end
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }

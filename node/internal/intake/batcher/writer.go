@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -249,9 +250,7 @@ func latestDeadline(batch []*entry) time.Time {
 		if !ok {
 			deadline = time.Now().Add(maxCallTime)
 		}
-		if deadline.After(latest) {
-			latest = deadline
-		}
+		latest = times.Later(deadline, latest)
 	}
 	return latest
 }

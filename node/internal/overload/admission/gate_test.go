@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 const (
@@ -51,7 +53,7 @@ func withStation(t *testing.T, test func(*testing.T, *station)) {
 func (s *station) work(punches float64) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.free = later(s.free, time.Now()).Add(time.Duration(punches * float64(time.Second) / capacity))
+	s.free = times.Later(s.free, time.Now()).Add(time.Duration(punches * float64(time.Second) / capacity))
 	return time.Until(s.free)
 }
 

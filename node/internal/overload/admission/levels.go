@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -138,10 +139,10 @@ func (l *Levels) look(now time.Time) {
 	l.refused = refused
 	shedding := !l.last.IsZero() && now.Sub(l.last) <= calmAfter
 	switch {
-	case shedding && l.own < region.PunchesOnly && l.last.Sub(later(l.since, l.changed)) >= riseAfter:
+	case shedding && l.own < region.PunchesOnly && l.last.Sub(times.Later(l.since, l.changed)) >= riseAfter:
 		l.own++
 		l.changed = now
-	case !shedding && l.own > 0 && now.Sub(later(l.last, l.changed)) >= releaseAfter:
+	case !shedding && l.own > 0 && now.Sub(times.Later(l.last, l.changed)) >= releaseAfter:
 		l.own--
 		l.changed = now
 	}
@@ -149,10 +150,3 @@ func (l *Levels) look(now time.Time) {
 
 // floods reports whether a company with this share of the punches floods a node that others use too.
 func floods(share float64) bool { return share > mostOfAll && share < allOfAll }
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}

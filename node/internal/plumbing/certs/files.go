@@ -12,6 +12,8 @@ import (
 	"io"
 	"os"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 )
 
 // contents are the bytes of the files.
@@ -187,9 +189,7 @@ func parseCAs(text []byte) (list []*x509.Certificate, err error) {
 func firstEnd(list []*x509.Certificate) time.Time {
 	first := list[0].NotAfter
 	for _, c := range list[1:] {
-		if c.NotAfter.Before(first) {
-			first = c.NotAfter
-		}
+		first = times.Earlier(c.NotAfter, first)
 	}
 	return first
 }

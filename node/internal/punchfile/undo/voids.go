@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -189,9 +190,7 @@ func tagOf(importID string) []byte {
 // LastVoided returns when a punch was last voided, or the zero time.
 func (v *Voids) LastVoided(id punch.ID) (last time.Time) {
 	for _, void := range v.voids[attendance.ID(id)] {
-		if void.MadeAt.After(last) {
-			last = void.MadeAt
-		}
+		last = times.Later(void.MadeAt, last)
 	}
 	return last
 }
