@@ -27,7 +27,7 @@ func (n *Node) startSignIn(ctx context.Context) error {
 			Paused: n.backgroundPaused, Rest: n.pacer().Rest,
 		}
 	}
-	deps := signin.Deps{Database: n.db, Mail: mail, Log: n.log}
+	deps := signin.Deps{Store: n.db, Mail: mail, Log: n.log}
 	if n.signIn, err = signin.New(party, deps); err != nil {
 		return err
 	}

@@ -176,7 +176,7 @@ func (s *shop) plugIn(_ *Config, d *Deps) {
 	d.Feed = feedOf{s}
 	var err error
 	d.SignIn, err = signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
-		signin.Deps{Database: s.store, Log: d.Log})
+		signin.Deps{Store: s.store, Log: d.Log})
 	s.must(err)
 	d.Settle = func(context.Context, fold.Settlement, time.Duration) fold.Settled {
 		return fold.Settled{Done: true}

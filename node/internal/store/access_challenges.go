@@ -16,7 +16,7 @@ import (
 // challengeKeyControl names the row of controls that holds the key for signing challenges.
 const challengeKeyControl = "challenge key"
 
-// ChallengeKey implements signin.Database. It reads the key each time, so that all nodes agree even after a restore.
+// ChallengeKey implements signin.Store. It reads the key each time, so that all nodes agree even after a restore.
 func (db *DB) ChallengeKey(ctx context.Context) (string, error) {
 	return db.sharedSecret(ctx, challengeKeyControl)
 }

@@ -176,7 +176,7 @@ func newTripsAPI(s *testStore) *tripsAPI {
 	a.check(err)
 	s.tb.Cleanup(changes.Close)
 	ways, err := signin.New(signin.Party{Domain: "clock.example", Origins: []string{"https://clock.example"}},
-		signin.Deps{Database: db, Mail: new(signin.Mail), Log: deps.Log})
+		signin.Deps{Store: db, Mail: new(signin.Mail), Log: deps.Log})
 	a.check(err)
 	api, stop, err := NewAPI(APIParts{
 		DB: db, Reads: reads, Feed: changes, SignIn: ways, Auth: a,

@@ -17,7 +17,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // rosters has the companies of each address. The home of the company "away" never answers.
 type rosters struct {
-	Database
+	Store
 	holders map[string][]Holders
 }
 
@@ -41,7 +41,7 @@ func TestACodeNeedsOneWorkingCompany(t *testing.T) {
 			sent = append(sent, l.To)
 			return nil
 		}}
-		s, err := New(Party{}, Deps{Mail: mail, Log: slog.New(slog.DiscardHandler), Database: rosters{holders: map[string][]Holders{
+		s, err := New(Party{}, Deps{Mail: mail, Log: slog.New(slog.DiscardHandler), Store: rosters{holders: map[string][]Holders{
 			AddressDigest("books@a.example"):     {{Company: "away"}, {Company: "cafe"}},
 			AddressDigest("suspended@a.example"): {{Company: "shut", Suspended: true}},
 		}}})

@@ -175,7 +175,7 @@ func (s *Service) BeginPasskey(ctx context.Context) ([]byte, error) {
 	if s.party == nil {
 		return nil, noPasskeys()
 	}
-	key, err := s.deps.Database.ChallengeKey(ctx)
+	key, err := s.Store.ChallengeKey(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +194,7 @@ func (s *Service) resumeAssertion(ctx context.Context, text string) (ceremony we
 		ceremony, err = s.resume(ctx, "assertion", text)
 		return ceremony, "", err
 	}
-	key, err := s.deps.Database.ChallengeKey(ctx)
+	key, err := s.Store.ChallengeKey(ctx)
 	if err != nil {
 		return ceremony, "", err
 	}

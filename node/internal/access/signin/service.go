@@ -27,9 +27,9 @@ type Mail struct {
 
 // Deps are what a Service works with.
 type Deps struct {
-	Database Database
-	Mail     *Mail // nil turns codes by e-mail off
-	Log      *slog.Logger
+	Store Store
+	Mail  *Mail // nil turns codes by e-mail off
+	Log   *slog.Logger
 }
 
 // Service implements the ways to sign in again.
@@ -50,7 +50,7 @@ const (
 
 // New returns a Service. Passkeys are off if the domain is empty.
 func New(party Party, deps Deps) (*Service, error) {
-	s := &Service{Store: deps.Database, deps: deps, letters: make(chan Letter, maxLetters)}
+	s := &Service{Store: deps.Store, deps: deps, letters: make(chan Letter, maxLetters)}
 	var err error
 	if party.Domain != "" {
 		s.party, err = party.open()

@@ -123,15 +123,10 @@ type Holders struct {
 	Suspended bool
 }
 
-// Database is all that a Service needs of the database.
-type Database interface {
-	Store
+// Store is what a Service needs of the database. Its methods return Refused for whatever they do not find.
+type Store interface {
 	// ChallengeKey returns the deployment's key for signing challenges, and creates it on first use.
 	ChallengeKey(ctx context.Context) (string, error)
-}
-
-// Store is the released part of Database. Its methods return Refused for whatever they do not find.
-type Store interface {
 	// PreviewCode returns the ticket of a code that is unused, or that the arriving device has redeemed.
 	PreviewCode(ctx context.Context, code string, arrival Arrival) (Ticket, error)
 	// AddChallenge stores a challenge, within the limits on e-mails. It returns false if an earlier request has already
