@@ -74,20 +74,13 @@ func (c *listCommand) Run(ctx context.Context, out io.Writer) error {
 	defer done()
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(w, "COMPANY\tHOME\tEPOCH\tZONE\tSUSPENDED\tLIMIT\tNAME")
-	const page = 1000 // little memory, and few round trips
-	for after := ""; ; {
-		list, err := db.ListCompanies(ctx, after, page)
-		if err != nil {
-			return err
-		}
-		for _, c := range list {
-			fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\t%s\n", c.ID, c.HomeRegion, c.Epoch, c.TimeZone, suspension(&c), limit(&c), usertext.Line(c.Name))
-			after = c.ID
-		}
-		if len(list) < page {
-			return w.Flush()
-		}
+	err = companies.Each(ctx, db, func(c store.Company) {
+		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\t%s\n", c.ID, c.HomeRegion, c.Epoch, c.TimeZone, suspension(&c), limit(&c), usertext.Line(c.Name))
+	})
+	if err != nil {
+		return err
 	}
+	return w.Flush()
 }
 
 type showCommand struct {
@@ -144,23 +137,13 @@ func printStates(out io.Writer, report *state.Report) {
 }
 
 // companiesWithData returns the ids of all companies that have not been erased, in their order.
-func companiesWithData(ctx context.Context, db *store.DB) (ids []string, _ error) {
-	const page = 1000 // little memory, and few round trips
-	for after := ""; ; {
-		list, err := db.ListCompanies(ctx, after, page)
-		if err != nil {
-			return nil, err
+func companiesWithData(ctx context.Context, db *store.DB) (ids []string, err error) {
+	err = companies.Each(ctx, db, func(c store.Company) {
+		if !c.Suspended || state.OfSuspension(c.Reason) != state.Erased {
+			ids = append(ids, c.ID)
 		}
-		for i := range list {
-			after = list[i].ID
-			if !list[i].Suspended || state.OfSuspension(list[i].Reason) != state.Erased {
-				ids = append(ids, after)
-			}
-		}
-		if len(list) < page {
-			return ids, nil
-		}
-	}
+	})
+	return ids, err
 }
 
 type setZoneCommand struct {

@@ -103,7 +103,7 @@ func Import(ctx context.Context, file io.Reader, deps Deps) (Result, error) {
 		deps.Store = dryStore{store: deps.Store, listed: make(map[string]store.Company)}
 	}
 	in := &importer{deps: deps, names: newNames(), lines: make(map[string]int), result: Result{Report: lines.Report()}}
-	if err := in.readExisting(ctx); err != nil {
+	if err := Each(ctx, deps.Store, func(c store.Company) { in.names.add(c, 0) }); err != nil {
 		return Result{}, fmt.Errorf("read the existing companies: %w", err)
 	}
 	err = in.readLines(ctx, lines)
@@ -125,14 +125,15 @@ type numbered struct {
 	company store.Company
 }
 
-func (in *importer) readExisting(ctx context.Context) error {
+// Each calls visit for every company, in the order of their ids.
+func Each(ctx context.Context, db Store, visit func(store.Company)) error {
 	for after := ""; ; {
-		page, err := in.deps.Store.ListCompanies(ctx, after, pageSize)
+		page, err := db.ListCompanies(ctx, after, pageSize)
 		if err != nil {
 			return err
 		}
 		for _, c := range page {
-			in.names.add(c, 0)
+			visit(c)
 			after = c.ID
 		}
 		if len(page) < pageSize {
