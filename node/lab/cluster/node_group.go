@@ -52,7 +52,7 @@ func (c *Cluster) SetNodes(ctx context.Context, region string, group NodeGroup, 
 			say("%s runs already", n.Name)
 		}
 	}
-	if err := forEach(missing, func(n *Node) error { return c.startGroupNode(ctx, n, l, say) }); err != nil {
+	if err := ForEach(missing, func(n *Node) error { return c.startGroupNode(ctx, n, l, say) }); err != nil {
 		return err
 	}
 	for _, n := range stale {
@@ -61,7 +61,7 @@ func (c *Cluster) SetNodes(ctx context.Context, region string, group NodeGroup, 
 			return err
 		}
 	}
-	return forEach(nodes[group.Count:], func(n *Node) error { return stopGroupNode(ctx, n, say) })
+	return ForEach(nodes[group.Count:], func(n *Node) error { return stopGroupNode(ctx, n, say) })
 }
 
 // Replace restarts one node with another executable, and returns when it is ready.
@@ -95,7 +95,7 @@ func (c *Cluster) changeRegion(ctx context.Context, region string, change func(*
 	}
 	defer c.changes.Release(1)
 	defer c.changed()
-	return forEach(c.Region(region), change)
+	return ForEach(c.Region(region), change)
 }
 
 // RemoveNodes drains and stops all nodes of a region at once, and returns when they are gone. Its error names the log
@@ -105,7 +105,7 @@ func (c *Cluster) RemoveNodes(ctx context.Context, region string, say Say) error
 		return err
 	}
 	defer c.changes.Release(1)
-	return forEach(c.Region(region), func(n *Node) error { return stopGroupNode(ctx, n, say) })
+	return ForEach(c.Region(region), func(n *Node) error { return stopGroupNode(ctx, n, say) })
 }
 
 // planGroup checks a group and returns all nodes of its region.
@@ -162,8 +162,8 @@ func sayEnded(n *Node, say Say) {
 	}
 }
 
-// forEach runs do for all nodes at once. An error of one does not stop the others.
-func forEach(nodes []*Node, do func(*Node) error) error {
+// ForEach runs do for all nodes at once. An error of one does not stop the others.
+func ForEach(nodes []*Node, do func(*Node) error) error {
 	errs := make([]error, len(nodes))
 	var g errgroup.Group
 	for i, n := range nodes {

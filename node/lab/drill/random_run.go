@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/lab/cluster"
@@ -219,16 +218,8 @@ func (r *randomRun) watch(ctx context.Context) {
 func (r *randomRun) excused() map[string]bool {
 	excused := maps.Clone(r.moving)
 	for _, f := range r.active {
-		switch f.kind.name {
-		case foreignLock:
+		if f.kind.name == foreignLock {
 			excused[f.company()] = true
-		case oldRelease:
-			if storedrules.PreviousVersion == storedrules.CurrentVersion {
-				continue // the last release reads all rules
-			}
-			for _, region := range r.state.Regions {
-				excused[workload.CompanyID(region, workload.WithNewestRules)] = true
-			}
 		}
 	}
 	return excused

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/load"
@@ -75,28 +73,13 @@ func (s *target) entries() (names []string) {
 
 func killNode(_ context.Context, s *target) error { return s.nodes()[0].Kill() }
 
-// eachNode calls do for all nodes of the victim at once.
-func (s *target) eachNode(do func(*cluster.Node) error) error {
-	nodes := s.nodes()
-	errs := make([]error, len(nodes))
-	var g errgroup.Group
-	for i, n := range nodes {
-		g.Go(func() error {
-			errs[i] = do(n)
-			return nil
-		})
-	}
-	_ = g.Wait() // errs holds the errors
-	return errors.Join(errs...)
-}
-
 func killRegion(_ context.Context, s *target) error {
-	return s.eachNode(func(n *cluster.Node) error { return n.Kill() })
+	return cluster.ForEach(s.nodes(), func(n *cluster.Node) error { return n.Kill() })
 }
 
 // restartRegion starts the victim's nodes that do not run.
 func restartRegion(ctx context.Context, s *target) error {
-	return s.eachNode(func(n *cluster.Node) error {
+	return cluster.ForEach(s.nodes(), func(n *cluster.Node) error {
 		if n.Running() {
 			return nil
 		}

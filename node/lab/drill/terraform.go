@@ -33,7 +33,7 @@ func checkTerraform(local string) error {
 // folder, away from any other state. When the cluster stops, its nodes stop as well.
 func (s *target) handOver(ctx context.Context) error {
 	s.say("handing the nodes of %s over to Terraform", s.victim)
-	if err := s.eachNode(func(n *cluster.Node) error { return n.Stop(ctx) }); err != nil {
+	if err := cluster.ForEach(s.nodes(), func(n *cluster.Node) error { return n.Stop(ctx) }); err != nil {
 		return err
 	}
 	if err := s.useTerraform(ctx); err != nil {

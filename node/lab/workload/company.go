@@ -36,7 +36,7 @@ type company struct {
 	id     string
 	today  time.Time         // when the company was created, in its zone
 	tokens map[string]string // by employee
-	newest bool              // see WithNewestRules
+	newest bool              // see withNewestRules
 	// deliveredBefore is how many deliveries its webhook had got when the database was restored.
 	deliveredBefore int
 

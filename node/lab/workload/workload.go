@@ -51,9 +51,8 @@ type Workload struct {
 // CompaniesPerRegion is two, so that a company that is blocked has a neighbour which must not be.
 const CompaniesPerRegion = 2
 
-// WithNewestRules is the number of each region's company that uses the newest rules, which an older release may be unable
-// to read.
-const WithNewestRules = 1
+// withNewestRules is the number of each region's company that uses the newest rules.
+const withNewestRules = 1
 
 // CompanyID names a region's company by its number from 0.
 func CompanyID(region string, number int) string { return fmt.Sprintf("%s-shop%d", region, number+1) }
@@ -77,7 +76,7 @@ func Prepare(ctx context.Context, cfg Config) (*Workload, error) {
 	for _, region := range cfg.Regions {
 		for number := range CompaniesPerRegion {
 			c := newCompany(w, CompanyID(region, number))
-			c.newest = number == WithNewestRules
+			c.newest = number == withNewestRules
 			zone := zones[len(w.companies)%len(zones)]
 			w.companies = append(w.companies, c)
 			founders.Go(func() error { return c.create(ctx, region, zone) })

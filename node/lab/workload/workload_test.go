@@ -52,7 +52,7 @@ func TestAHealthyDeploymentPassesItsAudit(t *testing.T) {
 	w.TryEverything(ctx)
 	wantEveryRoute(t, used)
 	for _, e := range errands {
-		t.Run(e.name, func(t *testing.T) { wantEachFact(t, user{company: w.companies[WithNewestRules], onlyNode: proxy}, e) })
+		t.Run(e.name, func(t *testing.T) { wantEachFact(t, user{company: w.companies[withNewestRules], onlyNode: proxy}, e) })
 	}
 	for _, v := range w.Audit(ctx, time.Now().Add(3*time.Minute)) {
 		t.Errorf("%+v", v)
