@@ -90,15 +90,12 @@ func (n *Node) startOps(ctx context.Context) error {
 	// The parts that answer an operator start later. n.operators refuses every token until the node has started.
 	n.operators = operators{monitor: n.monitor, log: n.log}
 	n.figures = status.Figures(n.telemetry.Metrics)
-	n.console, err = console.New(console.DefaultConfig(), console.Deps{
+	n.console = console.New(console.Deps{
 		Node: n.self.Node, Status: n.reporter.View, Members: n.members, Own: n.figures, Companies: n.reporter.StoredCompanies, Log: n.log,
 		Ask: func(ctx context.Context, region, addr string) (*peerpb.FiguresResponse, error) {
 			return n.peers.Figures(ctx, region, addr)
 		},
 	})
-	if err != nil {
-		return err
-	}
 	handler, err := adminapi.New(adminapi.Config{
 		Node: n.self.Node, Region: string(n.self.Region), Version: Version,
 	}, adminapi.Deps{
@@ -143,23 +140,20 @@ func (n *Node) startDatabase(ctx context.Context) error {
 	if err := n.startRegions(ctx); err != nil {
 		return err
 	}
-	return n.openHealth()
+	n.openHealth()
+	return nil
 }
 
 // openHealth creates the controls and the watcher. They start later, but must exist before gossip starts, because gossip
 // calls both.
-func (n *Node) openHealth() (err error) {
-	n.controls, err = controls.New(controls.DefaultConfig(n.self.Region), controls.Deps{
-		Store: n.db, Known: &n.switches, Monitor: n.monitor, Members: n.members, Log: n.log, Clock: n.clock,
+func (n *Node) openHealth() {
+	n.controls = controls.New(controls.Deps{
+		Region: n.self.Region, Store: n.db, Known: &n.switches, Monitor: n.monitor, Members: n.members, Log: n.log, Clock: n.clock,
 		Broadcast: func(s region.Switch) { n.gossip.BroadcastSwitch(s) },
 	})
-	if err != nil {
-		return err
-	}
-	n.watcher, err = health.New(health.DefaultConfig(n.self.Node), health.Deps{
-		Monitor: n.monitor, Database: n.db, Members: n.members, Log: n.log, Clock: n.clock,
+	n.watcher = health.New(health.Deps{
+		Node: n.self.Node, Monitor: n.monitor, Database: n.db, Members: n.members, Log: n.log, Clock: n.clock,
 	})
-	return err
 }
 
 func (n *Node) startRegions(ctx context.Context) error {

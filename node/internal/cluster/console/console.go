@@ -7,7 +7,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
 	"sync"
 	"time"
@@ -17,42 +16,15 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// Config bounds the console. DefaultConfig explains the values.
-type Config struct {
-	Every     time.Duration // interval between two polling rounds
-	Answer    time.Duration // how long a round waits for the nodes to respond
-	Linger    time.Duration
-	Points    int
-	Watchers  int
-	Stream    time.Duration
-	Companies time.Duration // interval between two counts of the companies
-}
-
-// DefaultConfig returns the values of a node.
-func DefaultConfig() Config {
-	return Config{
-		Every:     time.Second,            // an operator sees a failure before gossip has confirmed it
-		Answer:    800 * time.Millisecond, // regions are at most 300 ms apart; a dead node must not delay the next round
-		Linger:    20 * time.Second,       // polling outlasts a reload or reconnect, so the plots have no gap
-		Points:    300,                    // five minutes of plots, about 300 kB for ten regions
-		Watchers:  50,                     // enough for a room full of people; each costs a few kB per second
-		Stream:    5 * time.Minute,        // the watcher must then present its token again, in case it has expired
-		Companies: 15 * time.Second,       // this reads all companies, 50 ms for 100,000 of them
-	}
-}
-
-// Validate names the field that is wrong.
-func (c Config) Validate() error {
-	for name, value := range map[string]int64{
-		"Every": int64(c.Every), "Answer": int64(c.Answer), "Linger": int64(c.Linger), "Points": int64(c.Points),
-		"Watchers": int64(c.Watchers), "Stream": int64(c.Stream), "Companies": int64(c.Companies),
-	} {
-		if value <= 0 {
-			return fmt.Errorf("console: %s must be more than 0, is %d", name, value)
-		}
-	}
-	return nil
-}
+const (
+	roundEvery   = time.Second            // an operator sees a failure before gossip has confirmed it
+	answerWithin = 800 * time.Millisecond // regions are at most 300 ms apart; a dead node must not delay the next round
+	linger       = 20 * time.Second       // polling outlasts a reload or reconnect, so the plots have no gap
+	maxPoints    = 300                    // five minutes of plots, about 300 kB for ten regions
+	maxWatchers  = 50                     // enough for a room full of people; each costs a few kB per second
+	maxStream    = 5 * time.Minute        // the watcher must then present its token again, in case it has expired
+	countEvery   = 15 * time.Second       // a count reads all companies, which takes 50 ms for 100,000 of them
+)
 
 // Deps are the console's sources of data.
 type Deps struct {
@@ -71,7 +43,6 @@ type Deps struct {
 
 // Console is safe for concurrent use.
 type Console struct {
-	cfg  Config
 	deps Deps
 	life context.Context // ends with Close
 	end  context.CancelFunc
@@ -96,12 +67,9 @@ type point struct {
 }
 
 // New returns a console that waits for its first watcher. Close must be called.
-func New(cfg Config, deps Deps) (*Console, error) {
-	if err := cfg.Validate(); err != nil {
-		return nil, err
-	}
+func New(deps Deps) *Console {
 	life, end := context.WithCancel(context.Background())
-	return &Console{cfg: cfg, deps: deps, life: life, end: end, changed: make(chan struct{})}, nil
+	return &Console{deps: deps, life: life, end: end, changed: make(chan struct{})}
 }
 
 // Close stops the polling and ends all streams. It waits only for the polling, because a stream may be blocked by a slow
@@ -123,7 +91,7 @@ func (c *Console) enter() error {
 	switch {
 	case c.life.Err() != nil:
 		return errClosed
-	case c.watchers >= c.cfg.Watchers:
+	case c.watchers >= maxWatchers:
 		return errFull
 	}
 	c.watchers++
@@ -147,7 +115,7 @@ func (c *Console) leave() {
 func (c *Console) abandoned() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if (c.watchers == 0 && time.Since(c.left) > c.cfg.Linger) || c.life.Err() != nil {
+	if (c.watchers == 0 && time.Since(c.left) > linger) || c.life.Err() != nil {
 		c.running = false
 	}
 	return !c.running
@@ -155,9 +123,9 @@ func (c *Console) abandoned() bool {
 
 // run polls all nodes periodically for as long as someone watches.
 func (c *Console) run() {
-	r := newRounds(c.cfg, c.deps)
+	r := newRounds(c.deps)
 	defer r.close()
-	tick := time.NewTicker(c.cfg.Every)
+	tick := time.NewTicker(roundEvery)
 	defer tick.Stop()
 	for first := true; !c.abandoned(); first = false {
 		state := r.next(c.life)
@@ -182,8 +150,8 @@ func (c *Console) publish(s *State) {
 	defer c.mu.Unlock()
 	c.last = max(c.last+1, s.At.UnixMilli())
 	c.state = text
-	if len(c.points) >= c.cfg.Points {
-		c.points = append(c.points[:0:0], c.points[len(c.points)-c.cfg.Points+1:]...)
+	if len(c.points) >= maxPoints {
+		c.points = append(c.points[:0:0], c.points[len(c.points)-maxPoints+1:]...)
 	}
 	c.points = append(c.points, point{c.last, plotted})
 	close(c.changed)

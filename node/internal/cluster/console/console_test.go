@@ -36,7 +36,7 @@ func (c *cluster) console(t *testing.T) *Console {
 		}, nil
 	}
 	members := []region.Member{{Node: "us-east-a-1", Region: "us-east", State: region.Ready}, {Node: "eu-west-b-1", Region: "eu-west", State: region.Ready}}
-	made, err := New(DefaultConfig(), Deps{
+	made := New(Deps{
 		Node: "us-east-a-1", Log: slog.New(slog.DiscardHandler), Members: func() []region.Member { return members }, Own: figures,
 		Status: func() adminapi.Status {
 			return adminapi.Status{Node: "us-east-a-1", Regions: []adminapi.Region{{Name: "eu-west", Ready: 1, Nodes: 1}, {Name: "us-east", Ready: 1, Nodes: 1}}}
@@ -51,9 +51,6 @@ func (c *cluster) console(t *testing.T) *Console {
 			return figures()
 		},
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	return made
 }
 
@@ -102,7 +99,7 @@ func TestNodesAreAskedOnlyWhileSomebodyWatches(t *testing.T) {
 		if n := len(events[0].Points); n < 10 || n > 11 {
 			t.Errorf("a watcher that was away for 10 s gets %d points, want 10 or 11", n)
 		}
-		time.Sleep(DefaultConfig().Linger + 2*time.Second)
+		time.Sleep(linger + 2*time.Second)
 		before := c.asked.Load()
 		time.Sleep(time.Hour)
 		if n := c.asked.Load(); n != before {

@@ -31,7 +31,6 @@ const (
 // rounds holds the state of the polling, which asks all nodes for their figures once per round. Only one goroutine uses
 // it.
 type rounds struct {
-	cfg   Config
 	deps  Deps
 	nodes map[string]*followed
 
@@ -56,8 +55,8 @@ type sample struct {
 	figures *peerpb.FiguresResponse
 }
 
-func newRounds(cfg Config, deps Deps) *rounds {
-	return &rounds{cfg: cfg, deps: deps, nodes: make(map[string]*followed), counted: make(chan Companies, 1)}
+func newRounds(deps Deps) *rounds {
+	return &rounds{deps: deps, nodes: make(map[string]*followed), counted: make(chan Companies, 1)}
 }
 
 func (r *rounds) close() { r.counting.Wait() }
@@ -90,7 +89,7 @@ func (r *rounds) next(ctx context.Context) *State {
 
 // ask polls all followed nodes in parallel.
 func (r *rounds) ask(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, r.cfg.Answer)
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	turn := make(chan struct{}, asked)
 	var calls sync.WaitGroup
@@ -161,12 +160,12 @@ func (r *rounds) count(ctx context.Context) {
 	case r.companies = <-r.counted:
 	default:
 	}
-	if time.Since(r.countedAt) < r.cfg.Companies {
+	if time.Since(r.countedAt) < countEvery {
 		return
 	}
 	r.countedAt = time.Now()
 	r.counting.Go(func() {
-		ctx, cancel := context.WithTimeout(ctx, r.cfg.Companies/2) // so that two counts never run at once
+		ctx, cancel := context.WithTimeout(ctx, countEvery/2) // so that two counts never run at once
 		defer cancel()
 		companies, err := r.deps.Companies(ctx)
 		if err != nil {

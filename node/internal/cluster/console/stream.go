@@ -58,7 +58,7 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Accel-Buffering", "no") // nginx would hold events back until its buffer is full
 	control := http.NewResponseController(w)
 	defer func() { _ = control.SetWriteDeadline(time.Time{}) }() // the connection may carry another request
-	end := time.NewTimer(c.cfg.Stream)
+	end := time.NewTimer(maxStream)
 	defer end.Stop()
 	for {
 		state, points, id, changed := c.since(seen)

@@ -28,42 +28,18 @@ type Store interface {
 	SetSwitches(ctx context.Context, kind region.SwitchKind, list []region.Switch) ([]region.Switch, error)
 }
 
-// Config says how Controls read. DefaultConfig explains the values.
-type Config struct {
-	Region      region.Name // this node's own
-	PollEvery   time.Duration
-	PollTimeout time.Duration
-}
-
-// DefaultConfig returns the configuration for a node of the region.
-func DefaultConfig(own region.Name) Config {
-	return Config{
-		Region: own,
-		// Gossip is faster. Polling reaches the nodes that a gossip message missed, within the two seconds that are
-		// promised to the operator.
-		PollEvery: time.Second,
-		// If the database does not answer, the next poll may find it again.
-		PollTimeout: time.Second,
-	}
-}
-
-// Validate names the field that is wrong.
-func (c Config) Validate() error {
-	switch {
-	case c.Region == "":
-		return errors.New("controls: Region is empty")
-	case c.PollEvery <= 0:
-		return fmt.Errorf("controls: PollEvery must be more than 0, is %s", c.PollEvery)
-	case c.PollTimeout <= 0:
-		return fmt.Errorf("controls: PollTimeout must be more than 0, is %s", c.PollTimeout)
-	default:
-		return nil
-	}
-}
+const (
+	// Gossip is faster than polling. Polling reaches the nodes that a gossip message missed, within the two seconds that are
+	// promised to the operator.
+	pollEvery = time.Second
+	// If the database does not answer within pollTimeout, the next poll may find it again.
+	pollTimeout = time.Second
+)
 
 // Deps is what Controls work with.
 type Deps struct {
-	Store Store
+	Region region.Name // this node's own
+	Store  Store
 	// Known is the node's list of switches, which the router and DNS read. Controls add to it.
 	Known   *region.Switches
 	Monitor *health.Monitor
@@ -85,7 +61,6 @@ var ErrNotConfirmed = errors.New("the database did not confirm the change")
 //
 // Controls is safe for concurrent use.
 type Controls struct {
-	cfg  Config
 	deps Deps
 
 	// applying is held while the state of the evacuation is read and passed to the monitor, so that an older state cannot
@@ -100,11 +75,8 @@ type Controls struct {
 }
 
 // New returns Controls that do not read yet.
-func New(cfg Config, deps Deps) (*Controls, error) {
-	if err := cfg.Validate(); err != nil {
-		return nil, err
-	}
-	return &Controls{cfg: cfg, deps: deps, merged: make(chan struct{}, 1)}, nil
+func New(deps Deps) *Controls {
+	return &Controls{deps: deps, merged: make(chan struct{}, 1)}
 }
 
 // startRetry is the pause between two attempts to read the switches before the node is ready.
@@ -233,8 +205,8 @@ func (c *Controls) applyMerged(ctx context.Context) {
 }
 
 func (c *Controls) poll(ctx context.Context) {
-	for range routine.Ticks(ctx, c.cfg.PollEvery) {
-		attempt, cancel := context.WithTimeout(ctx, c.cfg.PollTimeout)
+	for range routine.Ticks(ctx, pollEvery) {
+		attempt, cancel := context.WithTimeout(ctx, pollTimeout)
 		list, err := c.read(attempt)
 		cancel()
 		if err != nil {
@@ -262,7 +234,7 @@ func (c *Controls) apply() {
 	c.applying.Lock()
 	defer c.applying.Unlock()
 	reason := ""
-	if c.deps.Known.Evacuated(c.cfg.Region, c.deps.Clock()) {
+	if c.deps.Known.Evacuated(c.deps.Region, c.deps.Clock()) {
 		reason = "the region is evacuated"
 	}
 	c.deps.Monitor.Set(health.Evacuated, reason)

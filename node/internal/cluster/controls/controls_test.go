@@ -82,15 +82,11 @@ func newFixture(t *testing.T) *fixture {
 		members: []region.Member{{Region: "us-east", State: region.Ready}, {Region: "eu-west", State: region.Ready}},
 	}
 	f.monitor.Set(health.Starting, "")
-	var err error
-	f.Controls, err = New(DefaultConfig("eu-west"), Deps{
-		Store: f.store, Known: f.known, Monitor: f.monitor, Log: log, Clock: time.Now,
+	f.Controls = New(Deps{
+		Region: "eu-west", Store: f.store, Known: f.known, Monitor: f.monitor, Log: log, Clock: time.Now,
 		Broadcast: func(e region.Switch) { f.told = append(f.told, e) },
 		Members:   func() []region.Member { return f.members },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	t.Cleanup(f.Close)
 	return f
 }
@@ -168,7 +164,7 @@ func TestPollingGoesOnAfterADatabaseThatDoesNotAnswer(t *testing.T) {
 		advance(time.Minute)
 		read := f.LastRead()
 		f.store.change(func(s *store) { s.hangs, s.list = false, []region.Switch{evacuated} })
-		advance(f.cfg.PollEvery + f.cfg.PollTimeout)
+		advance(pollEvery + pollTimeout)
 		if f.monitor.Ready() || !f.LastRead().After(read) {
 			t.Errorf("ready: %t, last read at %s and %s", f.monitor.Ready(), read, f.LastRead())
 		}
@@ -181,7 +177,7 @@ func TestGossipDoesNotWaitForTheDatabase(t *testing.T) {
 		f := newFixture(t)
 		f.mustStart(t)
 		f.store.change(func(s *store) { s.hangs = true })
-		advance(f.cfg.PollEvery)
+		advance(pollEvery)
 		if !f.Merge(evacuated) {
 			t.Error("a new evacuation changed nothing")
 		}
@@ -213,7 +209,7 @@ func TestAnEvacuationEndsByItself(t *testing.T) {
 			t.Error("the evacuation ended early")
 		}
 		f.store.change(func(s *store) { s.err = errors.New("connection refused") }) // the end needs no database
-		advance(time.Second + f.cfg.PollEvery)
+		advance(time.Second + pollEvery)
 		if !f.monitor.Ready() {
 			t.Errorf("after its end the reasons are %q", f.monitor.NotReady())
 		}
@@ -313,19 +309,5 @@ func TestStartStopStress(t *testing.T) {
 		}
 		f.Close()
 		merging.Wait()
-	}
-}
-
-func TestConfigIsChecked(t *testing.T) {
-	for field, change := range map[string]func(*Config){
-		"Region":      func(c *Config) { c.Region = "" },
-		"PollEvery":   func(c *Config) { c.PollEvery = 0 },
-		"PollTimeout": func(c *Config) { c.PollTimeout = -1 },
-	} {
-		cfg := DefaultConfig("eu-west")
-		change(&cfg)
-		if _, err := New(cfg, Deps{}); err == nil || !strings.Contains(err.Error(), field) {
-			t.Errorf("%s: %v, want an error that names the field", field, err)
-		}
 	}
 }

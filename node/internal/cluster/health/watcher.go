@@ -2,7 +2,6 @@ package health
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
@@ -13,48 +12,19 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// Config says how a Watcher judges. DefaultConfig explains the values.
-type Config struct {
-	Node           string // this node's name in the list of members
-	CheckEvery     time.Duration
-	MaxClockOffset time.Duration
-	DatabaseGrace  time.Duration
-}
-
-// DefaultConfig returns the configuration for a node.
-func DefaultConfig(node string) Config {
-	return Config{
-		Node: node,
-		// A node whose clock has been set right again returns to service this soon.
-		CheckEvery: 5 * time.Second,
-		// The receive time is evidence for payroll. A second is far above the error of the comparison, half a round trip,
-		// and far below a minute, which would matter for pay.
-		MaxClockOffset: time.Second,
-		// Longer than CockroachDB needs to move a lost region's leases (2 to 7 s).
-		DatabaseGrace: 15 * time.Second,
-	}
-}
-
-// Validate names the field that is wrong.
-func (c Config) Validate() error {
-	switch {
-	case c.Node == "":
-		return errors.New("health: Node is empty")
-	case c.CheckEvery <= 0:
-		return fmt.Errorf("health: CheckEvery must be more than 0, is %s", c.CheckEvery)
-	case c.MaxClockOffset <= 0:
-		return fmt.Errorf("health: MaxClockOffset must be more than 0, is %s", c.MaxClockOffset)
-	case c.DatabaseGrace <= 0:
-		return fmt.Errorf("health: DatabaseGrace must be more than 0, is %s", c.DatabaseGrace)
-	default:
-		return nil
-	}
-}
-
-// compareAfter returns for how long the database must be silent before this node compares itself with its peers. All
-// nodes notice an outage within CheckEvery and hear of each other within seconds. A node that compared itself sooner
-// would believe that only it cannot reach the database.
-func (c Config) compareAfter() time.Duration { return c.DatabaseGrace + 2*c.CheckEvery }
+const (
+	// checkEvery is how soon a node returns to service when its clock has been set right again.
+	checkEvery = 5 * time.Second
+	// The receive time is evidence for payroll. A second is far above the error of the comparison, half a round trip, and far
+	// below a minute, which would matter for pay.
+	maxClockOffset = time.Second
+	// databaseGrace is longer than CockroachDB needs to move a lost region's leases (2 to 7 s).
+	databaseGrace = 15 * time.Second
+	// compareAfter is for how long the database must be silent before this node compares itself with its peers. All nodes
+	// notice an outage within checkEvery and hear of each other within seconds. A node that compared itself sooner would
+	// believe that only it cannot reach the database.
+	compareAfter = databaseGrace + 2*checkEvery
+)
 
 // Database is the database as a Watcher uses it.
 type Database interface {
@@ -65,6 +35,7 @@ type Database interface {
 
 // Deps is what a Watcher asks and reports to.
 type Deps struct {
+	Node     string // this node's name in the list of members
 	Monitor  *Monitor
 	Database Database
 	// Members returns the cluster's nodes, this node among them.
@@ -75,7 +46,6 @@ type Deps struct {
 
 // Watcher compares the node's clock with the database's, and finds out whether the database answers.
 type Watcher struct {
-	cfg  Config
 	deps Deps
 
 	offset atomic.Int64 // nanoseconds that the clock is ahead
@@ -86,11 +56,8 @@ type Watcher struct {
 }
 
 // New returns a Watcher that does not watch yet.
-func New(cfg Config, deps Deps) (*Watcher, error) {
-	if err := cfg.Validate(); err != nil {
-		return nil, err
-	}
-	return &Watcher{cfg: cfg, deps: deps}, nil
+func New(deps Deps) *Watcher {
+	return &Watcher{deps: deps}
 }
 
 // startRetry is the pause between two attempts to read the database's clock before the node is ready.
@@ -131,7 +98,7 @@ func (w *Watcher) DatabaseAway() bool { return w.away.Load() }
 
 func (w *Watcher) watch(ctx context.Context) {
 	answered := time.Now()
-	for range routine.Ticks(ctx, w.cfg.CheckEvery) {
+	for range routine.Ticks(ctx, checkEvery) {
 		err := w.compareClocks(ctx)
 		if ctx.Err() != nil {
 			return
@@ -140,7 +107,7 @@ func (w *Watcher) watch(ctx context.Context) {
 			answered = time.Now()
 		}
 		silent := time.Since(answered)
-		w.away.Store(silent > w.cfg.DatabaseGrace)
+		w.away.Store(silent > databaseGrace)
 		w.judgeDatabase(silent)
 	}
 }
@@ -151,7 +118,7 @@ func (w *Watcher) compareClocks(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	reference.finish(offset, w.cfg.MaxClockOffset+roundTrip/2)
+	reference.finish(offset, maxClockOffset+roundTrip/2)
 	w.deps.Monitor.reference.Store(reference)
 	w.checkClock(offset, roundTrip)
 	return nil
@@ -164,7 +131,7 @@ func (w *Watcher) checkClock(offset, roundTrip time.Duration) {
 	w.offset.Store(int64(estimate))
 
 	reason := ""
-	if offset.Abs() > w.cfg.MaxClockOffset+roundTrip/2 {
+	if offset.Abs() > maxClockOffset+roundTrip/2 {
 		reason = fmt.Sprintf("the clock is %s off the database's", offset.Round(time.Millisecond))
 	}
 	w.deps.Monitor.Set(WrongClock, reason)
@@ -174,10 +141,10 @@ func (w *Watcher) checkClock(offset, roundTrip time.Duration) {
 // reaches it either, the fault is not this node's, and a region without ready nodes would help no client.
 func (w *Watcher) judgeDatabase(silent time.Duration) {
 	reason := ""
-	if silent > w.cfg.compareAfter() {
+	if silent > compareAfter {
 		for _, m := range w.deps.Members() {
 			// A member is evidence only if it is ready and has already reported its load.
-			if m.Node != w.cfg.Node && m.State == region.Ready && m.Load.Capacity > 0 && !m.Load.DatabaseAway {
+			if m.Node != w.deps.Node && m.State == region.Ready && m.Load.Capacity > 0 && !m.Load.DatabaseAway {
 				reason = fmt.Sprintf("the database has not answered for %s, and peers reach it", silent.Round(time.Second))
 			}
 		}

@@ -50,17 +50,13 @@ func newWatched(t *testing.T) *watched {
 	t.Helper()
 	w := &watched{monitor: NewMonitor(discard), database: new(database)}
 	w.monitor.Set(Starting, "")
-	var err error
-	w.Watcher, err = New(DefaultConfig("self"), Deps{
-		Monitor: w.monitor, Database: w.database, Log: discard,
+	w.Watcher = New(Deps{
+		Node: "self", Monitor: w.monitor, Database: w.database, Log: discard,
 		Members: func() []region.Member {
 			return append([]region.Member{{Node: "self", State: region.Ready, Load: region.Load{Capacity: 1}}}, w.peers...)
 		},
 		Clock: func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	t.Cleanup(w.Close)
 	return w
 }
@@ -85,19 +81,19 @@ func TestAWrongClockTakesTheNodeOut(t *testing.T) {
 			t.Errorf("the offset is %s, want -10m", w.ClockOffset())
 		}
 		w.ahead.Store(int64(900 * time.Millisecond)) // less than the bound
-		advance(w.cfg.CheckEvery)
+		advance(checkEvery)
 		if !w.monitor.Ready() {
 			t.Errorf("the clock is 900 ms ahead, and the reasons are %q", w.monitor.NotReady())
 		}
 		w.ahead.Store(int64(1100 * time.Millisecond))
-		advance(w.cfg.CheckEvery)
+		advance(checkEvery)
 		if w.monitor.Ready() {
 			t.Error("the clock is 1.1 s ahead, and the node is ready")
 		}
 		w.database.mu.Lock()
 		w.database.roundTrip = 300 * time.Millisecond // the comparison may be wrong by half of it
 		w.database.mu.Unlock()
-		advance(w.cfg.CheckEvery)
+		advance(checkEvery)
 		if !w.monitor.Ready() {
 			t.Errorf("over a slow connection the reasons are %q", w.monitor.NotReady())
 		}
@@ -126,7 +122,7 @@ func TestAJumpOfTheClockIsNoticedBeforeTheNextComparison(t *testing.T) {
 
 			w.ahead.Store(0)
 			w.database.refuse(false)
-			advance(w.cfg.CheckEvery)
+			advance(checkEvery)
 			if w.monitor.Has(WrongClock) {
 				t.Errorf("after the next comparison the reasons are %q, want none", w.monitor.NotReady())
 			}
@@ -190,20 +186,20 @@ func TestOnlyALonelyNodeGoesOut(t *testing.T) {
 					t.Fatal(err)
 				}
 				w.database.refuse(true)
-				advance(w.cfg.DatabaseGrace)
+				advance(databaseGrace)
 				if w.DatabaseAway() || !w.monitor.Ready() {
-					t.Fatalf("after %s: away %t, reasons %q", w.cfg.DatabaseGrace, w.DatabaseAway(), w.monitor.NotReady())
+					t.Fatalf("after %s: away %t, reasons %q", databaseGrace, w.DatabaseAway(), w.monitor.NotReady())
 				}
-				advance(w.cfg.CheckEvery)
+				advance(checkEvery)
 				if !w.DatabaseAway() || !w.monitor.Ready() {
 					t.Fatalf("peers must hear of it before the node judges itself: away %t, reasons %q", w.DatabaseAway(), w.monitor.NotReady())
 				}
-				advance(2 * w.cfg.CheckEvery)
+				advance(2 * checkEvery)
 				if w.monitor.Ready() != test.ready {
 					t.Errorf("reasons %q, want ready: %t", w.monitor.NotReady(), test.ready)
 				}
 				w.database.refuse(false)
-				advance(w.cfg.CheckEvery)
+				advance(checkEvery)
 				if w.DatabaseAway() || !w.monitor.Ready() {
 					t.Errorf("the database answers again: away %t, reasons %q", w.DatabaseAway(), w.monitor.NotReady())
 				}
@@ -226,21 +222,6 @@ func TestCloseEndsTheWatching(t *testing.T) {
 			t.Errorf("asked %d times after Close", w.database.asked-asked)
 		}
 	})
-}
-
-func TestConfigIsChecked(t *testing.T) {
-	for field, change := range map[string]func(*Config){
-		"Node":           func(c *Config) { c.Node = "" },
-		"CheckEvery":     func(c *Config) { c.CheckEvery = 0 },
-		"MaxClockOffset": func(c *Config) { c.MaxClockOffset = -1 },
-		"DatabaseGrace":  func(c *Config) { c.DatabaseGrace = 0 },
-	} {
-		cfg := DefaultConfig("self")
-		change(&cfg)
-		if _, err := New(cfg, Deps{}); err == nil || !strings.Contains(err.Error(), field) {
-			t.Errorf("%s: %v, want an error that names the field", field, err)
-		}
-	}
 }
 
 func TestASlowReplyIsNotReportedAsAnOffset(t *testing.T) {
