@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +20,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/install/backup"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // Dump is a backup of PostgreSQL, as package pgbackup makes it.
@@ -36,6 +38,10 @@ type Dump struct {
 const StampLayout = "20060102T150405Z"
 
 var dumpName = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.dump(\.age)?$`)
+
+// SupersededFile returns the name of the file that marks a dump as older than a dump with an earlier date, which the file names.
+// The mark is true whichever of the two clocks was wrong.
+func SupersededFile(dump string) string { return dumpName.ReplaceAllString(dump, "$1-$2.superseded") }
 
 // ifDamaged is the advice for a backup that cannot be read. The restore does not fall back on an older backup by itself,
 // because that loses more data than another copy of the same backup would.
@@ -155,13 +161,26 @@ func newestDump(folder string) (newest string, future []string, err error) {
 	}
 	switch {
 	case newest != "":
-		return newest, future, nil
+		return newest, future, checkNotSuperseded(folder, newest)
 	case len(future) > 0:
 		return "", nil, fmt.Errorf("every backup in %s is dated in the future: check this machine's clock, which shows %s, or choose one with --name",
 			folder, now.UTC().Format(time.RFC3339))
 	default:
 		return "", nil, fmt.Errorf("%s has no backup with a name such as punchclock-20261128T091500Z.dump", folder)
 	}
+}
+
+// checkNotSuperseded refuses a dump that only looks like the newest one, because its wrong date has come.
+func checkNotSuperseded(folder, dump string) error {
+	later, err := os.ReadFile(filepath.Join(folder, SupersededFile(dump)))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return fmt.Errorf("%s has the latest date, but a clock was wrong and another backup was made after it: choose with --name, most likely %.200s",
+		names.Printable(dump), names.Printable(string(later)))
 }
 
 // unfinishedControl names a row in the table controls, which holds the digest of the loaded dump until the restore is

@@ -17,12 +17,12 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
 )
 
-var backupFile = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.(dump|settings\.tar)(\.age)?$`)
+var backupFile = regexp.MustCompile(`^(.+)-(\d{8}T\d{6}Z)\.(dump|settings\.tar|superseded)(\.age)?$`)
 
 // linksName is the file with the public keys of sign-in links, which the timer puts beside the backups.
 const linksName = "links.json"
 
-// fileName is what the name of a dump or of an archive of settings says.
+// fileName is what the name of a backup's file says.
 type fileName struct {
 	database string
 	began    time.Time
@@ -48,6 +48,8 @@ type Backup struct {
 	Began    time.Time
 	Bytes    int64
 	Settings bool // whether the settings lie beside it
+	// Superseded means that a backup with an earlier date was made after this one.
+	Superseded bool
 }
 
 // List returns the backups in a folder, the oldest first.
@@ -68,7 +70,8 @@ func List(folder string) ([]Backup, error) {
 		}
 		settings := f.database + "-" + f.began.Format(firstrun.StampLayout) + ".settings.tar"
 		hasSettings := slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == settings || e.Name() == settings+encryptedSuffix })
-		list = append(list, Backup{Name: entry.Name(), Began: f.began, Bytes: info.Size(), Settings: hasSettings})
+		superseded := exists(filepath.Join(folder, firstrun.SupersededFile(entry.Name())))
+		list = append(list, Backup{Name: entry.Name(), Began: f.began, Bytes: info.Size(), Settings: hasSettings, Superseded: superseded})
 	}
 	slices.SortStableFunc(list, func(a, b Backup) int { return a.Began.Compare(b.Began) })
 	return list, nil

@@ -2,11 +2,14 @@ package pgbackup
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 )
 
 // alwaysKept is how many of the newest backups stay, however old they look.
@@ -22,8 +25,13 @@ func prune(folder, database, latest string, keepDays int, founded time.Time) err
 	now := parseName(latest).began
 	var dumps []time.Time
 	for _, entry := range entries {
-		// A dump that is dated after the latest one has an unknown age, so it neither counts nor expires.
-		if f := parseName(entry.Name()); f.database == database && f.isDump && !f.began.After(now) {
+		switch f := parseName(entry.Name()); {
+		case f.database != database || !f.isDump:
+		case f.began.After(now): // its age is unknown, so it neither counts nor expires
+			if err := markSuperseded(folder, entry.Name(), latest); err != nil {
+				return err
+			}
+		default:
 			dumps = append(dumps, f.began)
 		}
 	}
@@ -39,6 +47,15 @@ func prune(folder, database, latest string, keepDays int, founded time.Time) err
 		}
 	}
 	return nil
+}
+
+// markSuperseded records that latest was made after a dump with a later date. When that date comes, nothing else shows that the
+// dump is old.
+func markSuperseded(folder, dump, latest string) error {
+	return write(filepath.Join(folder, firstrun.SupersededFile(dump)), func(w io.Writer) error {
+		_, err := io.WriteString(w, latest)
+		return err
+	})
 }
 
 // newestExpired returns the time of the newest dump that has expired, or the zero time. dumps has the oldest first.

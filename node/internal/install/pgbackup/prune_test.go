@@ -4,7 +4,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/install/firstrun"
@@ -67,7 +69,7 @@ func TestPruningUnderAnyClock(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, at := range c.stored {
-				files, _ := filepath.Glob(filepath.Join(folder, "clock-"+at.Format(firstrun.StampLayout)+".*"))
+				files, _ := filepath.Glob(filepath.Join(folder, "clock-"+at.Format(firstrun.StampLayout)+".*.age"))
 				want := 0
 				if slices.Contains(c.want, at) {
 					want = 2
@@ -114,4 +116,45 @@ func TestPruningRemovesWhatAKilledBackupHasLeft(t *testing.T) {
 			t.Errorf("%s exists: %t, want %t", name, got, want)
 		}
 	}
+}
+
+func TestAMisdatedBackupIsNotRestoredUnaskedWhenItsDateComes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		folder := t.TempDir()
+		backUp := func() string {
+			name := mustStore(t, folder, ".dump.age", time.Now())
+			if err := prune(folder, "clock", name, 30, time.Time{}); err != nil {
+				t.Fatal(err)
+			}
+			return name
+		}
+		// Without an identity file, FindDump stops with the name of the dump that it has chosen.
+		expect := func(name, want string) {
+			t.Helper()
+			if _, err := firstrun.FindDump(t.Context(), folder, name, ""); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("FindDump with the name %q: %v, want %q", name, err, want)
+			}
+		}
+		misdated := mustStore(t, folder, ".dump.age", time.Now().Add(50*time.Hour))
+		backUp()
+		time.Sleep(48 * time.Hour)
+		began := time.Now()
+		last := backUp()
+		time.Sleep(3 * time.Hour)
+
+		expect("", "choose with --name, most likely "+last)
+		expect(misdated, misdated+" is encrypted")
+		if got := newestIn(folder); !got.Equal(began) {
+			t.Errorf("the schedule counts from %s, want %s", got, began)
+		}
+		expect("", backUp()+" is encrypted")
+
+		for range 40 {
+			time.Sleep(24 * time.Hour)
+			backUp()
+		}
+		if left, _ := filepath.Glob(filepath.Join(folder, strings.TrimSuffix(misdated, "dump.age")+"*")); len(left) > 0 {
+			t.Errorf("%v are left after 40 days", left)
+		}
+	})
 }

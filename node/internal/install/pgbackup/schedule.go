@@ -56,11 +56,11 @@ func Serve(ctx context.Context, folder string, zone *time.Location, backUp func(
 	}
 }
 
-// newestIn returns when the newest backup in a folder began, or the zero time. Backups from the future do not count.
+// newestIn returns when the newest backup in a folder began, or the zero time. Misdated backups do not count.
 func newestIn(folder string) (began time.Time) {
 	list, _ := List(folder) // the next backup reports a folder that cannot be read
 	for _, b := range list {
-		if !backup.FromFuture(b.Began, time.Now()) {
+		if !b.Superseded && !backup.FromFuture(b.Began, time.Now()) {
 			began = b.Began
 		}
 	}
