@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
@@ -133,5 +135,22 @@ func TestAnExportTakesAsManyTeamsAsItsLimitSays(t *testing.T) {
 	s.Post("/v1/roster/employees", people)
 	if got := s.send(s.Token, "GET /v1/payroll/export?"+query.Encode(), nil, nil); got.status != 200 {
 		t.Errorf("an export of 100 teams with long names got %d %.200s, want 200", got.status, got.body)
+	}
+}
+
+func TestTheAuditLogNamesWhoMadeADeviceCode(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "olga")
+	olga := s.SessionOf(s.OwnerCode("olga"))
+	s.sql(`DELETE FROM audit WHERE company_id = $1`)
+	Call[object](s, olga, "POST /v1/me/device-codes", object{}, 201)
+
+	conn, err := pgx.Connect(t.Context(), s.Env.DatabaseURL(home))
+	s.must(err)
+	defer conn.Close(t.Context()) //nolint:errcheck // only read
+	var author string
+	s.must(conn.QueryRow(t.Context(), `SELECT coalesce(author, '') FROM audit WHERE company_id = $1`, s.Company).Scan(&author))
+	if author != "(self)" { // the stored form for an entry about its own author
+		t.Errorf("the code's entry has the author %q, want (self)", author)
 	}
 }
