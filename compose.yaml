@@ -91,8 +91,9 @@ services:
       - ${BACKUP_FOLDER:-./backups}:/backups
       - ${BACKUP_COPY:-${BACKUP_FOLDER:-./backups}}:/copies
     healthcheck:
-      # It is unhealthy if it has backups, but none of the last 12 hours. A backup from the future does not count.
-      test: [CMD, sh, -c, "! ls /backups/*.dump* >/dev/null 2>&1 || find /backups -name '*.dump*' -mmin -720 ! -newermt '+1 hour' | grep -q ."]
+      # It is unhealthy if it has backups, but none of the last 12 hours. A backup from the future does not count, and
+      # neither does one that is marked as superseded: xargs fails if a recent backup has no mark.
+      test: [CMD, sh, -c, "! ls /backups/*.dump* >/dev/null 2>&1 || ! find /backups -name '*.dump*' -mmin -720 ! -newermt '+1 hour' | sed 's/[.]dump.*/.superseded/' | xargs -I{} test -e {}"]
       interval: 15s
       start_period: 15m
     depends_on:

@@ -3,7 +3,6 @@ package node
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -366,17 +365,11 @@ func (n *Node) startControls(ctx context.Context) error {
 		n.controls.Close()
 		return nil
 	})
-	return errors.Join(n.startUpkeepWatch(ctx), n.controls.Start(ctx))
-}
-
-// startUpkeepWatch keeps the state of PostgreSQL's backups and disk for the status and the metrics.
-func (n *Node) startUpkeepWatch(ctx context.Context) error {
-	if n.db.Engine != store.PostgreSQL {
-		return nil
+	if n.db.Engine == store.PostgreSQL {
+		n.closer.goUntilClosed(ctx, "backups and disk", n.reporter.WatchUpkeep)
+		n.reporter.ObserveUpkeep(n.meter())
 	}
-	n.closer.goUntilClosed(ctx, "backups and disk", n.reporter.WatchUpkeep)
-	n.reporter.ObserveUpkeep(n.meter())
-	return nil
+	return n.controls.Start(ctx)
 }
 
 func (n *Node) startReplicationWatch(ctx context.Context) error {

@@ -173,6 +173,8 @@ func listDumps(out io.Writer, from string) error {
 		when := b.Began.Format(time.RFC3339)
 		if backup.FromFuture(b.Began, time.Now()) {
 			when += " (in the future)"
+		} else if b.Superseded {
+			when += " (older than a backup with an earlier date)"
 		}
 		fmt.Fprintf(out, "%s  as of %s, %.1f MB, %s\n", names.Printable(b.Name), when, float64(b.Bytes)/1e6, settings)
 	}

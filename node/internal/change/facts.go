@@ -121,9 +121,6 @@ type Facts struct {
 
 	Headcount int
 	Claims    map[Claim][]string // the employees who hold each claim
-	// Members gives people's teams and sites in place of People. It is for facts that come from another implementation of
-	// api.Timesheet, which cannot supply StoredPerson records.
-	Members map[string]board.Member
 
 	// Roles.
 

@@ -26,9 +26,6 @@ func MayApprove(by access.Actor, employee string, m board.Member, selfApproval b
 
 // member returns the team and the sites through which a manager may reach an employee.
 func (d *decision) member(id string) board.Member {
-	if m, given := d.stored.Members[id]; given {
-		return m
-	}
 	p := d.stored.People[id]
 	return people.MemberOn(p.Team, p.Postings, attendance.DateOf(d.stored.Now.In(d.zone)))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
-// ZonesOn is like OwnZones for the whole company, and returns each person's zones on the two dates from and to.
+// ZonesOn returns each person's zones on the two dates from and to.
 func (db *DB) ZonesOn(ctx context.Context, home, company string, from, to attendance.Date) (map[string][2]string, error) {
 	look := board.Look{Fresh: true}
 	people, err := db.whereabouts(ctx, home, company, look, ``)

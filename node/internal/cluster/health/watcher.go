@@ -93,7 +93,7 @@ func (w *Watcher) Close() {
 // ClockOffset estimates how far the node's clock was ahead of the database's at the last comparison.
 func (w *Watcher) ClockOffset() time.Duration { return time.Duration(w.offset.Load()) }
 
-// DatabaseAway reports whether the database has been silent for longer than DatabaseGrace. Peers are told so.
+// DatabaseAway reports whether the database has been silent for longer than databaseGrace. Peers are told so.
 func (w *Watcher) DatabaseAway() bool { return w.away.Load() }
 
 func (w *Watcher) watch(ctx context.Context) {

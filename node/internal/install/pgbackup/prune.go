@@ -24,13 +24,12 @@ func prune(folder, database, latest string, keepDays int, founded time.Time) err
 	}
 	now := parseName(latest).began
 	var dumps []time.Time
+	var datedLater []string
 	for _, entry := range entries {
 		switch f := parseName(entry.Name()); {
 		case f.database != database || !f.isDump:
 		case f.began.After(now): // its age is unknown, so it neither counts nor expires
-			if err := markSuperseded(folder, entry.Name(), latest); err != nil {
-				return err
-			}
+			datedLater = append(datedLater, entry.Name())
 		default:
 			dumps = append(dumps, f.began)
 		}
@@ -46,16 +45,22 @@ func prune(folder, database, latest string, keepDays int, founded time.Time) err
 			}
 		}
 	}
-	return nil
+	return markSuperseded(folder, datedLater, latest) // last, because it needs room on the disk
 }
 
-// markSuperseded records that latest was made after a dump with a later date. When that date comes, nothing else shows that the
-// dump is old.
-func markSuperseded(folder, dump, latest string) error {
-	return write(filepath.Join(folder, firstrun.SupersededFile(dump)), func(w io.Writer) error {
-		_, err := io.WriteString(w, latest)
-		return err
-	})
+// markSuperseded records that latest was made after some dumps with later dates. When such a date comes, nothing else shows
+// that the dump is old.
+func markSuperseded(folder string, dumps []string, latest string) error {
+	for _, dump := range dumps {
+		err := write(filepath.Join(folder, firstrun.SupersededFile(dump)), func(w io.Writer) error {
+			_, err := io.WriteString(w, latest)
+			return err
+		})
+		if err != nil {
+			return fmt.Errorf("mark a misdated backup: %w", err)
+		}
+	}
+	return nil
 }
 
 // newestExpired returns the time of the newest dump that has expired, or the zero time. dumps has the oldest first.

@@ -26,25 +26,28 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 
 // Ticks yields at each interval until ctx ends. As with time.Ticker, a loop that is too slow misses ticks.
 func Ticks(ctx context.Context, every time.Duration) iter.Seq[time.Time] {
-	return func(yield func(time.Time) bool) {
-		for tick := time.Tick(every); ; {
-			select {
-			case <-ctx.Done():
-				return
-			case now := <-tick:
-				if !yield(now) {
-					return
-				}
-			}
-		}
-	}
+	return func(yield func(time.Time) bool) { follow(ctx, time.Tick(every), yield) }
 }
 
 // NowAndTicks yields at once, and then as Ticks does.
 func NowAndTicks(ctx context.Context, every time.Duration) iter.Seq[time.Time] {
 	return func(yield func(time.Time) bool) {
+		tick := time.Tick(every)
 		if yield(time.Now()) {
-			Ticks(ctx, every)(yield)
+			follow(ctx, tick, yield)
+		}
+	}
+}
+
+func follow(ctx context.Context, tick <-chan time.Time, yield func(time.Time) bool) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case now := <-tick:
+			if !yield(now) {
+				return
+			}
 		}
 	}
 }

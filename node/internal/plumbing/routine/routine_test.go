@@ -65,6 +65,7 @@ func TestTicksEndWithTheirContextOrTheirLoop(t *testing.T) {
 				if got = append(got, now.Sub(began).Seconds()); len(got) == c.most {
 					break
 				}
+				time.Sleep(time.Second / 2) // the work of a pass delays no tick
 			}
 			cancel()
 			if !slices.Equal(got, c.want) {
