@@ -107,10 +107,9 @@ func (r *Records) account(employee string) (a leave.Account, err error) {
 	return a, err
 }
 
-// LeaveRequest asks for leave. The request is approved at once if the actor may approve it and Wait is not set.
+// LeaveRequest asks for leave. The request is approved at once if the actor may approve it.
 type LeaveRequest struct {
 	*leave.Input
-	Wait bool
 	// ReplaceUnpaid lets sickness that is approved at once replace unpaid leave too.
 	ReplaceUnpaid bool
 }
@@ -138,7 +137,7 @@ func (in LeaveRequest) decide(d *decision) error {
 	}
 	by := d.leaveCaller(in.Employee)
 	*r = leave.Request{Input: *in.Input, State: leave.Pending, MadeAt: by.Now, ChangedAt: by.Now}
-	if by.MayApprove && !in.Wait {
+	if by.MayApprove {
 		r.State = leave.Approved
 	}
 	return d.admitLeave(r, in.ReplaceUnpaid)

@@ -29,9 +29,6 @@ type Period struct {
 	At      time.Time
 	// AcceptIncomplete closes the period even if punches may still be outstanding.
 	AcceptIncomplete bool
-	// Document is JSON from a program that has judged the completeness itself. If it is set, it is stored with the period
-	// in place of the completeness, and the closing is not checked.
-	Document string
 	// BankPayouts are what the period pays out of banked overtime, by employee. The store fills them in for a closing.
 	BankPayouts map[string][]bank.Payout
 }
@@ -48,10 +45,10 @@ type PeriodResult struct {
 }
 
 func (p Period) needs() (Needs, error) {
-	n := Needs{Periods: true, WithoutSettings: p.Document != ""}
+	n := Needs{Periods: true}
 	if !p.Closed {
 		n.Reopening = &p.Period
-	} else if p.Document == "" {
+	} else {
 		n.Closing = &p.Period
 	}
 	return n, p.Validate()
@@ -60,13 +57,10 @@ func (p Period) needs() (Needs, error) {
 func (p Period) decide(d *decision) error {
 	old, exists := d.stored.Periods[p.Name]
 	result := &d.plan.Period
-	result.Document = p.Document
-	if p.Document == "" {
-		// A closing of a closed period is taken for a retry after a lost response. It is not refused, even if punches
-		// have become outstanding since.
-		if err := p.judge(d, exists && old.Closed); err != nil {
-			return err
-		}
+	// A closing of a closed period is taken for a retry after a lost response. It is not refused, even if punches
+	// have become outstanding since.
+	if err := p.judge(d, exists && old.Closed); err != nil {
+		return err
 	}
 	if err := p.checkDates(d.stored.Periods); err != nil {
 		return err

@@ -123,7 +123,7 @@ func TestChangesAreAudited(t *testing.T) {
 		}
 		p := payperiod.Period{Name: "p1", From: date - 5, To: date, Closed: true, ChangedBy: "boss"}
 		for range 2 {
-			if _, err := boss(change.Period{Period: p, Document: `{"complete":true}`}); err != nil {
+			if _, err := boss(change.Period{Period: p, At: time.Now(), AcceptIncomplete: true}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -47,7 +47,7 @@ func (s *testStore) leaver() *leaver {
 	s.record(l.company, l.card, punch.Out, l.at("17:00").Add(48*time.Hour))
 	s.rebuild(l.company, l.date-1, l.date+3)
 	p := payperiod.Period{Name: "p1", From: l.date, To: l.date + 6, Closed: true, ChangedBy: "boss"}
-	if _, err := s.SetPeriod(s.ctx, foldHome, l.company, p, ""); err != nil {
+	if _, err := s.SetPeriod(s.ctx, foldHome, l.company, p); err != nil {
 		s.tb.Fatal(err)
 	}
 	c := attendance.Correction{

@@ -28,14 +28,14 @@ func TestRetentionRemovesWhatItCounts(t *testing.T) {
 			t.Fatal(err)
 		}
 		open := payperiod.Period{Name: "p0", From: l.date - 10, To: l.date - 1, ChangedBy: "boss"}
-		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open); err != nil {
 			t.Fatal(err)
 		}
 		if r, err := s.ApplyRetention(s.ctx, anOperator, l.company, today+400, false); err != nil || r.KeptFrom != open.From || r.Removed["days"] != 0 {
 			t.Errorf("an open period lost %+v, %v", r, err)
 		}
 		open.Closed = true
-		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, l.company, open); err != nil {
 			t.Fatal(err)
 		}
 		// All rows were recorded now, but the dates of the leaver are weeks ago.

@@ -29,7 +29,7 @@ func TestAnAdjustmentExistsOnlyWhereATotalDiffers(t *testing.T) {
 		s.exec(`UPDATE days SET fold_version = 1, document = regexp_replace(regexp_replace(document,
 			'"absence_totals":\[[^]]*\],', ''), '"fold_version":\d+', '"fold_version":1') WHERE company_id = $1 AND work_date = $2`,
 			company, (date + 1).Time())
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date + 3, Closed: true}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date + 3, Closed: true}); err != nil {
 			t.Fatal(err)
 		}
 
@@ -65,7 +65,7 @@ func TestAnOldAbsenceOfANewEmployeeAdjustsAClosedPeriod(t *testing.T) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		r := s.rosterOf(s.company(string(foldHome)))
 		company, date := r.change.Company, attendance.DateOf(time.Now().UTC())-80
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date - 3, To: date + 3, Closed: true}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date - 3, To: date + 3, Closed: true}); err != nil {
 			t.Fatal(err)
 		}
 		r.imports("employees", "employee,name\nben,Ben\n", 1, 0, 0, 0)

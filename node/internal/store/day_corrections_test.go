@@ -64,7 +64,7 @@ func TestDecisionsAreReadWhileTheCompanyMoves(t *testing.T) {
 		if _, _, err := s.DecideCorrection(s.ctx, foldHome, company, decision); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p1", From: date, To: date + 6, ChangedBy: "pat"}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p1", From: date, To: date + 6, ChangedBy: "pat"}); err != nil {
 			t.Fatal(err)
 		}
 		s.exec(`INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)

@@ -114,7 +114,7 @@ func TestTheNextDatesPayAdjustments(t *testing.T) {
 			s.record(company, id, punch.Out, at("08:10"))
 		}
 		closed := payperiod.Period{Name: "w1", From: date, To: date + 6, Closed: true}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed); err != nil {
 			t.Fatal(err)
 		}
 		s.rebuild(company, date, date)

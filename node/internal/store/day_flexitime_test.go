@@ -46,7 +46,7 @@ func TestABalanceSurvivesClosingAndRetention(t *testing.T) {
 			t.Error("an export keeps its ETag after the opening balance has changed")
 		}
 		want("dates without rows", date, 100-3*9)
-		must(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date - 2, To: date, Closed: true}, ""))
+		must(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date - 2, To: date, Closed: true}))
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(company, "anna", punch.Out, at("16:00"))
 		want("after late punches", date+2, 100-5*9+8)

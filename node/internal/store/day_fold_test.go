@@ -199,14 +199,14 @@ func TestALatePunchAfterTheClosingIsAnAdjustment(t *testing.T) {
 		s.record(company, "anna", punch.Out, at("16:00"))
 		s.rebuild(company, date, date)
 		closed := payperiod.Period{Name: "w1", From: date, To: date + 6, Closed: true, ChangedBy: "pat"}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "w2", From: date + 7, To: date + 13, ChangedBy: "pat"}, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "w2", From: date + 7, To: date + 13, ChangedBy: "pat"}); err != nil {
 			t.Fatal(err)
 		}
 		overlap := payperiod.Period{Name: "x", From: date + 6, To: date + 8, ChangedBy: "pat"}
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, overlap, ""); punch.CodeOf(err) != punch.Conflict {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, overlap); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("a period that shares a date: %v, want conflict", err)
 		}
 		for _, span := range [][2]string{{"17:00", "18:00"}, {"19:00", "19:30"}} { // the second difference comes on top of the first
@@ -227,7 +227,7 @@ func TestALatePunchAfterTheClosingIsAnAdjustment(t *testing.T) {
 			t.Fatalf("adjustments %+v, %v; want an hour and half an hour in w2", list, err)
 		}
 		closed.Closed = false
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); punch.CodeOf(err) != punch.Conflict {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, closed); punch.CodeOf(err) != punch.Conflict {
 			t.Errorf("opening a period with adjustments: %v, want conflict", err)
 		}
 		s.checkChanges(company)

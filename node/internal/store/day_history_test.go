@@ -80,7 +80,7 @@ func TestAHistoryEndsLikeARebuild(t *testing.T) {
 				_ = f.Close(s.ctx) // folds what waits, so the period has days
 				f = s.folder(company)
 				closed := payperiod.Period{Name: "p", From: first, To: first, Closed: true}
-				if _, err := s.SetPeriod(s.ctx, foldHome, company, closed, ""); err != nil {
+				if _, err := s.SetPeriod(s.ctx, foldHome, company, closed); err != nil {
 					t.Fatal(err)
 				}
 			case i == 20:

@@ -18,14 +18,14 @@ func TestReopeningAPeriodQueuesItsDatesInTheSameTransaction(t *testing.T) {
 		s.exec(`DELETE FROM pending WHERE company_id = $1`, company)
 
 		week.Closed = true
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, week, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, week); err != nil {
 			t.Fatal(err)
 		}
 		if n := queued(); n != 0 {
 			t.Fatalf("a closing queued %d refolds, want none", n)
 		}
 		week.Closed = false
-		if _, err := s.SetPeriod(s.ctx, foldHome, company, week, ""); err != nil {
+		if _, err := s.SetPeriod(s.ctx, foldHome, company, week); err != nil {
 			t.Fatal(err)
 		}
 		if n := queued(); n != 1 {

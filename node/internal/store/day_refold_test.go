@@ -27,7 +27,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 			s.record(company, "anna", punch.Out, date.Time().Add(12*time.Hour))
 		}
 		s.rebuild(company, closed, open)
-		_, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: closed, To: closed + 6, Closed: true}, "")
+		_, err := s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: closed, To: closed + 6, Closed: true})
 		s.must(err)
 		const older = attendance.FoldVersion - 1
 		s.exec(`UPDATE days SET fold_version = $2 WHERE company_id = $1`, company, older)

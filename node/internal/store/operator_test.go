@@ -1,8 +1,8 @@
 package store
 
 import (
-	"cmp"
 	"context"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -70,8 +70,8 @@ func (db *DB) PutExportLayout(ctx context.Context, company, id string, l *payrol
 	return plan.Layouts, err
 }
 
-func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p payperiod.Period, document string) (payperiod.Period, error) {
-	plan, err := db.operateAt(ctx, home, company, change.Period{Period: p, Document: cmp.Or(document, "{}")})
+func (db *DB) SetPeriod(ctx context.Context, home region.Name, company string, p payperiod.Period) (payperiod.Period, error) {
+	plan, err := db.operateAt(ctx, home, company, change.Period{Period: p, At: time.Now(), AcceptIncomplete: true})
 	if err != nil {
 		return p, err
 	}

@@ -30,7 +30,7 @@ func TestLedgersSurviveRetention(t *testing.T) {
 		s.exec(`INSERT INTO employee_documents VALUES ('us-east', $1, 'anna', 'entry:1', $2), ('us-east', $1, 'anna', 'entry:2', $3)`, company,
 			fmt.Sprintf(`{"type":"payout","date":"%s","kind":"leave","days":15}`, date), fmt.Sprintf(`{"type":"payout","date":"%s","hours":2}`, date+1))
 		s.exec(`UPDATE employees SET flexitime_from = $2, flexitime_seconds = 0 WHERE company_id = $1`, company, (date + 1).Time())
-		must(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, ""))
+		must(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}))
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(company, "anna", punch.Out, at("16:00"))
 		want := func(when string) {

@@ -188,7 +188,7 @@ func (v *veterans) absent(kind string, date attendance.Date) {
 func (v *veterans) setPeriod(p payperiod.Period, closed bool) {
 	p.Closed = closed
 	v.story = append(v.story, fmt.Sprintf("period %+v", p))
-	if _, err := v.SetPeriod(v.ctx, "us-east", v.id, p, ""); punch.CodeOf(err) != punch.Conflict {
+	if _, err := v.SetPeriod(v.ctx, "us-east", v.id, p); punch.CodeOf(err) != punch.Conflict {
 		v.check(err)
 	}
 }

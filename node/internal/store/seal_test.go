@@ -97,13 +97,13 @@ func TestSealingGoesOnAfterACrashAReopeningAndAMove(t *testing.T) {
 				t.Fatalf("a step appended %d entries, want %d; more: %t, %v", n, want, more, err)
 			}
 		}
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, p, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, p)))
 		step(sealBatch)
 		// Release 0.3 reopens and closes again, and knows nothing of seals.
 		s.exec(`UPDATE periods SET changed_at = now() WHERE company_id = $1`, company)
 		step(1)
 		step(sealBatch)
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, other, ""))) // it must wait for the closing that has begun
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, other))) // it must wait for the closing that has begun
 		step(3)
 		s.record(company, "e000", punch.In, at("08:00"))
 		s.record(company, "e000", punch.Out, at("09:00"))
@@ -140,7 +140,7 @@ func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
 		s.longOnCockroach("it runs many transactions, and each takes CockroachDB far longer")
 		l := s.leaver()
 		next := payperiod.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next)))
 		s.sealAll("us-east", l.company)
 		s.exec(`UPDATE seals SET employee_id = 'kept' WHERE company_id = $1 AND employee_id = $2 AND period = 'p2'`, l.company, l.id)
 		s.must(errorOf(s.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request")))
@@ -177,7 +177,7 @@ func TestQuickAmendmentsAreCombinedAndNeverSkipped(t *testing.T) {
 		s.rosterOf(company).imports("employees", "employee,name\nana,A\nben,B\n", 2, 0, 0, 0)
 		date, at := workday()
 		s.foldPending(company, date)
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true})))
 		s.sealAll("us-east", company)
 		work := func(employee string, hour int) {
 			s.record(company, employee, punch.In, at(fmt.Sprintf("%02d:00", hour)))
@@ -255,7 +255,7 @@ func TestARevokedKeyVouchesOnlyForWhatItHadSigned(t *testing.T) {
 		}
 
 		next := payperiod.Period{Name: "p2", From: l.date + 7, To: l.date + 30, Closed: true}
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next)))
 		s.sealAll("us-east", l.company) // this is the thief
 		if !vouches(retired) || vouches(revoked) {
 			t.Error("the thief's entries must be countersigned only while the key is not revoked")
@@ -277,7 +277,7 @@ func TestNoStatementKeepsAChangeThatWasUndoneBeforeItsFold(t *testing.T) {
 				s.record(company, "ana", punch.In, at("08:00"))
 				out, _ := s.record(company, "ana", punch.Out, at("16:00"))
 				s.rebuild(company, date, date)
-				s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+				s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true})))
 				leaveAt := func(clock string) {
 					_, _, err := s.AddCorrection(s.ctx, foldHome, company, "ana", attendance.Correction{
 						ID: attendance.ID(punch.NewID()), Op: attendance.OpRetime, WorkDate: date, Target: attendance.ID(out.Punch.ID),
@@ -322,7 +322,7 @@ func TestAQueuedFoldHoldsUpNobodyElsesStatement(t *testing.T) {
 			s.rebuild(company, date, date)
 		}
 		work("ana", "08:00", "12:00")
-		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true}, "")))
+		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, company, payperiod.Period{Name: "p", From: date, To: date, Closed: true})))
 		s.queueFold(company, "ben", date)
 		s.sealAll("us-east", company)
 		s.wantSeals("us-east", company, "p", "1 statement, 1 closing")
