@@ -133,19 +133,36 @@ func signalDescendants(root int, sig syscall.Signal) {
 // descendants returns the processes below root, parents first.
 func descendants(root int) []int {
 	children := make(map[int][]int)
-	files, _ := filepath.Glob("/proc/[0-9]*/stat") // fails on a bad pattern only
-	for _, file := range files {
-		stat, _ := os.ReadFile(file) // empty when the process has just ended
-		// The state and the parent follow the name, which is in parentheses and may contain anything.
-		if fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:]); len(fields) > 1 {
-			pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file)))
-			parent, _ := strconv.Atoi(string(fields[1]))
-			children[parent] = append(children[parent], pid)
-		}
+	for _, p := range processTable() {
+		children[p.parent] = append(children[p.parent], p.pid)
 	}
 	below := slices.Clone(children[root])
 	for i := 0; i < len(below); i++ {
 		below = append(below, children[below[i]]...)
 	}
 	return below
+}
+
+// groupRuns reports whether a process of the group still runs. A zombie does not, and in a container nothing may reap it.
+func groupRuns(group int) bool {
+	return slices.ContainsFunc(processTable(), func(p processEntry) bool { return p.group == group && p.state != 'Z' })
+}
+
+type processEntry struct {
+	pid, parent, group int
+	state              rune
+}
+
+func processTable() (table []processEntry) {
+	files, _ := filepath.Glob("/proc/[0-9]*/stat") // fails on a bad pattern only
+	for _, file := range files {
+		stat, _ := os.ReadFile(file) // empty when the process has just ended
+		var p processEntry
+		p.pid, _ = strconv.Atoi(filepath.Base(filepath.Dir(file)))
+		// These fields follow the name, which is in parentheses and may contain anything.
+		if _, err := fmt.Sscanf(string(stat[bytes.LastIndexByte(stat, ')')+1:]), " %c %d %d", &p.state, &p.parent, &p.group); err == nil {
+			table = append(table, p)
+		}
+	}
+	return table
 }

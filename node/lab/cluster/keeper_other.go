@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// checkKeeper keeps the engine Patroni from starting, so the other functions are never called.
+// checkKeeper keeps the engine Patroni from starting, so kept and signalDescendants are never called.
 func checkKeeper() error {
 	return errors.New("the engine patroni needs Linux, which lets the lab find the processes that Patroni detaches")
 }
@@ -15,3 +15,5 @@ func checkKeeper() error {
 func kept(c command) command { return c }
 
 func signalDescendants(int, syscall.Signal) {}
+
+func groupRuns(group int) bool { return syscall.Kill(-group, 0) == nil }

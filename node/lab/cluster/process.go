@@ -154,6 +154,10 @@ func (s *spawner) run(ctx context.Context, c command) error {
 	case <-ctx.Done():
 		_ = syscall.Kill(-p.pid(), syscall.SIGKILL) // fails when it has just ended
 		<-p.gone.Done()
+		// A child may die later than the command, and until then it can write into a folder that the caller removes.
+		for deadline := time.Now().Add(killWait); groupRuns(p.pid()) && time.Now().Before(deadline); {
+			time.Sleep(pollEvery)
+		}
 		return fmt.Errorf("%s: %w", c.name, ctx.Err())
 	}
 	if p.err != nil {

@@ -179,18 +179,16 @@ func TestSpawner(t *testing.T) {
 		t.Errorf("the tail is too long: %d bytes", len(err.Error()))
 	}
 
-	// When ctx ends, the command's children end as well.
+	// When ctx ends, the command's children are gone when run returns, also one whose memory takes time to free.
 	dir := t.TempDir()
-	c.dir, c.args = dir, []string{"-c", "sleep 600 & echo started; wait"}
+	c.dir, c.args = dir, []string{"-c", "dd if=/dev/zero of=/dev/null bs=268435456 & wait"}
 	short, cancel := context.WithTimeout(ctx, 300*time.Millisecond)
 	defer cancel()
 	if err := s.run(short, c); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("run past its deadline: %v", err)
 	}
-	for deadline := time.Now().Add(testDeadline); len(processesIn(t, dir)) > 0; time.Sleep(pollEvery) {
-		if time.Now().After(deadline) {
-			t.Fatalf("still running: %v", processesIn(t, dir))
-		}
+	if left := processesIn(t, dir); len(left) > 0 {
+		t.Errorf("still running: %v", left)
 	}
 
 	s.close()
