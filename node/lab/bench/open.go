@@ -20,16 +20,6 @@ func (s *session) send(ctx context.Context, j *openJob) (load.Result, error) {
 	return result.Open, err
 }
 
-func brief(d time.Duration) string {
-	if d < 10*time.Millisecond {
-		return d.Round(100 * time.Microsecond).String()
-	}
-	if d < time.Second {
-		return d.Round(time.Millisecond).String()
-	}
-	return d.Round(10 * time.Millisecond).String()
-}
-
 func sum(counts map[int]int) (n int) {
 	for _, c := range counts {
 		n += c

@@ -68,7 +68,7 @@ func (r *rig) measureRefusals(ctx context.Context, run *partRun, capacity float6
 	key := "overload." + r.client + ".refused"
 	p := &result.Presses
 	lost := p.Sent - p.Acknowledged
-	run.add(key, float64(lost)/float64(max(1, p.Sent)), "%d of %d presses got no receipt; p99 %s", lost, p.Sent, brief(p.AcknowledgedIn.P99))
+	run.add(key, float64(lost)/float64(max(1, p.Sent)), "%d of %d presses got no receipt; p99 %s", lost, p.Sent, load.Brief(p.AcknowledgedIn.P99))
 	run.void(key, &result)
 	return nil
 }
@@ -86,7 +86,7 @@ func (r *rig) measureGoodput(ctx context.Context, run *partRun, capacity float64
 	p := &result.Presses
 	goodput := float64(p.Acknowledged) / r.cmd.Hold.Seconds()
 	run.add(key+".goodput", goodput/capacity, "%.0f receipts/s, p99 %s; of %d presses, %d were refused, %d reset and %d given up",
-		goodput, brief(p.AcknowledgedIn.P99), p.Sent, sum(p.Refused), p.NoAnswer, p.GaveUp)
+		goodput, load.Brief(p.AcknowledgedIn.P99), p.Sent, sum(p.Refused), p.NoAnswer, p.GaveUp)
 	run.void(key+".goodput", &result)
 	cpu := &result.CPU.Shares
 	run.add(key+".share", cpu.Nodes, "of %g; the database used %.2f of a core, and the generator %.2f", r.cmd.Share, cpu.Database, cpu.Generator)

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -113,7 +114,7 @@ func (r payRequest) measure(ctx context.Context, run *partRun, sides []*site) er
 		if err != nil {
 			return err
 		}
-		t.say("%s, %s: %s; CPU: node %.2f s, database %.2f s", r.key, t.name(), brief(took), used.node, used.database)
+		t.say("%s, %s: %s; CPU: node %.2f s, database %.2f s", r.key, t.name(), load.Brief(took), used.node, used.database)
 		cpu = append(cpu, used.cpu())
 		if i == 0 {
 			run.sample(r.key, took.Seconds())

@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // design is a queue that people would build instead.
@@ -103,7 +104,7 @@ func (s *session) throughQueue(ctx context.Context, url, name string) (queueRun,
 		routine.Sleep(limit, 50*time.Millisecond)
 	}
 	result := queueRun{rate: r.Closed.Rate(), rows: time.Since(began)}
-	s.say("%-30s %8.0f punches/s acknowledged, all rows after %s, p99 %s", name, result.rate, brief(result.rows), brief(r.Closed.P99))
+	s.say("%-30s %8.0f punches/s acknowledged, all rows after %s, p99 %s", name, result.rate, load.Brief(result.rows), load.Brief(r.Closed.P99))
 	return result, nil
 }
 

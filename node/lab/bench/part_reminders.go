@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 const (
@@ -74,7 +75,7 @@ func measureReminders(ctx context.Context, s *session, run *partRun) error {
 		return err
 	}
 	expected := latePeople * t.population.companies
-	run.Ran = fmt.Sprintf("%d reminders beside %.0f visits/s for %s; %s", expected, rate, brief(v.lasted), t)
+	run.Ran = fmt.Sprintf("%d reminders beside %.0f visits/s for %s; %s", expected, rate, load.Brief(v.lasted), t)
 	service.mu.Lock()
 	defer service.mu.Unlock()
 	run.addReminders(service.arrivals, due, expected)

@@ -9,6 +9,7 @@ import (
 	dto "github.com/prometheus/client_model/go"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // firstSweep waits until every employee has a day for today and the node is idle, and prints what that has cost.
@@ -23,7 +24,7 @@ func (t *site) firstSweep(ctx context.Context) error {
 		}
 		return t.awaitIdle(ctx)
 	})
-	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, brief(time.Since(began)), u.node, u.database)
+	t.say("the first sweep of %s took %s; CPU: node %.1f s, database %.1f s", t, load.Brief(time.Since(began)), u.node, u.database)
 	return err
 }
 

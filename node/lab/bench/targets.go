@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // direction says on which side of its bound a figure must be.
@@ -30,7 +32,7 @@ func asPercent(v float64) string { return fmt.Sprintf("%.2f%%", 100*v) }
 func asRate(v float64) string    { return fmt.Sprintf("%.0f/s", v) }
 func asMemory(v float64) string  { return fmt.Sprintf("%.0f MiB", v) }
 func asCount(v float64) string   { return fmt.Sprintf("%.0f", v) }
-func asSeconds(v float64) string { return brief(time.Duration(v * float64(time.Second))) }
+func asSeconds(v float64) string { return load.Brief(time.Duration(v * float64(time.Second))) }
 
 // asShort formats less than a millisecond with the digits that count.
 func asShort(v float64) string {

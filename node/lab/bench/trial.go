@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // daysWithin is the time from a receipt in which 99% of the days must be stored, if a load is to count as held.
@@ -61,13 +62,13 @@ type trial struct {
 func (t *trial) held() bool { return t.failure == "" }
 
 func (t *trial) String() string {
-	text := fmt.Sprintf("%.0f/s held for %s", t.rate, brief(t.lasted))
+	text := fmt.Sprintf("%.0f/s held for %s", t.rate, load.Brief(t.lasted))
 	if !t.held() {
-		text = fmt.Sprintf("%.0f/s not held, ended after %s (%s)", t.rate, brief(t.lasted), short(t.failure))
+		text = fmt.Sprintf("%.0f/s not held, ended after %s (%s)", t.rate, load.Brief(t.lasted), short(t.failure))
 	}
 	if t.receipts > 0 {
 		text += fmt.Sprintf(": CPU each %s of the node and %s of the database, %.2f statements; %.0f%% busy; p99 %s to the receipt and %s to the day; %.0f MiB",
-			asShort(t.node), asShort(t.database), t.statements, 100*t.busy, brief(t.p99), asSeconds(t.lag), t.memory)
+			asShort(t.node), asShort(t.database), t.statements, 100*t.busy, load.Brief(t.p99), asSeconds(t.lag), t.memory)
 	}
 	if t.void != "" {
 		text += "; void: " + t.void

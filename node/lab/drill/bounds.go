@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // checkBounds fills in the checks: the evidence first, then the scenario's bounds. settle is the limit for leases; 0
@@ -126,12 +127,12 @@ func (o *Outcome) checkOverloads(b Bounds) {
 			Measured: fmt.Sprintf("%.2f", one.Goodput), OK: one.Goodput >= b.Goodput,
 		})
 		what := "time until p99 is usual after the overload, " + one.Name
-		limit := "at most " + b.Calm.String() + " until " + brief(one.Usual)
+		limit := "at most " + b.Calm.String() + " until " + load.Brief(one.Usual)
 		if one.Recovered == nil {
 			o.fail(what, limit, "not seen")
 			continue
 		}
-		o.Checks = append(o.Checks, Check{What: what, Limit: limit, Measured: brief(*one.Recovered), OK: *one.Recovered <= b.Calm})
+		o.Checks = append(o.Checks, Check{What: what, Limit: limit, Measured: load.Brief(*one.Recovered), OK: *one.Recovered <= b.Calm})
 	}
 }
 
@@ -239,7 +240,7 @@ func (o *Outcome) fail(what, limit, measured string) {
 }
 
 func (o *Outcome) checkTime(what string, d time.Duration, where string, limit time.Duration) {
-	measured := brief(d)
+	measured := load.Brief(d)
 	if where != "" {
 		measured += " (" + where + ")"
 	}

@@ -60,7 +60,7 @@ func (f *Failover) String() string {
 		what = "gave the primary in " + f.To + " another synchronous standby"
 	}
 	return fmt.Sprintf("Patroni %s: writes were accepted %s after the fault; the old member was a standby %s after the heal",
-		what, brief(f.Patroni), orNever(f.Rejoined))
+		what, load.Brief(f.Patroni), orNever(f.Rejoined))
 }
 
 // chooseVictim picks the region whose member has the role that a scenario breaks.
@@ -114,7 +114,7 @@ func (r *run) breakAndFailOver(ctx context.Context) error {
 		return err
 	}
 	r.failover = &Failover{From: s.primary, To: commit.Region, Accepted: commit.At, Patroni: commit.At.Sub(times.Later(r.now().Breaking, s.diedAt))}
-	s.say("%s accepts writes, %s after the fault", commit.Region, brief(r.failover.Patroni))
+	s.say("%s accepts writes, %s after the fault", commit.Region, load.Brief(r.failover.Patroni))
 	return nil
 }
 

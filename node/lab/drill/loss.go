@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
+	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -27,7 +28,7 @@ type Loss struct {
 
 func (l *Loss) String() string {
 	return fmt.Sprintf("restored as of %s in %s; %d acknowledged punches were missing and were sent again; outboxes put back %d more",
-		l.Backup.Format(time.TimeOnly), brief(l.Restored), l.Missing, l.Resent)
+		l.Backup.Format(time.TimeOnly), load.Brief(l.Restored), l.Missing, l.Resent)
 }
 
 // sinceBackup is how long people punch after the last backup. In production it is up to ten minutes on

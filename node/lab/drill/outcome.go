@@ -84,15 +84,3 @@ func (o *Outcome) Verdict() error {
 	}
 	return errors.Join(errs...)
 }
-
-// brief formats a duration with few digits.
-func brief(d time.Duration) string {
-	switch {
-	case d < 10*time.Millisecond:
-		return d.Round(100 * time.Microsecond).String()
-	case d < time.Second:
-		return d.Round(time.Millisecond).String()
-	default:
-		return d.Round(10 * time.Millisecond).String()
-	}
-}

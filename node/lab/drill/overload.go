@@ -49,7 +49,7 @@ type Overload struct {
 func (o *Overload) String() string {
 	recovered := "it did not recover"
 	if o.Recovered != nil {
-		recovered = "its p99 was below " + brief(o.Usual) + " again within " + brief(*o.Recovered)
+		recovered = "its p99 was below " + load.Brief(o.Usual) + " again within " + load.Brief(*o.Recovered)
 	}
 	refused := 0
 	for _, n := range o.Presses.Refused {
@@ -57,8 +57,8 @@ func (o *Overload) String() string {
 	}
 	text := fmt.Sprintf("%s: %.2g times the capacity of %.0f punches/s. The goodput was %.2f of the capacity and %.2f of the peak (p99 %s); %s. "+
 		"The callers pressed %d times: %d acknowledged, %d refused (p99 %s), %d without an answer, %d given up. Presses began %s late at p99",
-		o.Name, o.Factor, o.Capacity, o.Goodput, o.Goodput*o.Capacity/o.Peak, brief(o.P99), recovered,
-		o.Presses.Sent, o.Presses.Acknowledged, refused, brief(o.RefusalP99), o.Presses.NoAnswer, o.Presses.GaveUp, brief(o.Late))
+		o.Name, o.Factor, o.Capacity, o.Goodput, o.Goodput*o.Capacity/o.Peak, load.Brief(o.P99), recovered,
+		o.Presses.Sent, o.Presses.Acknowledged, refused, load.Brief(o.RefusalP99), o.Presses.NoAnswer, o.Presses.GaveUp, load.Brief(o.Late))
 	if o.Speed > 0 {
 		text += fmt.Sprintf(". The processor had %.2f of the speed that it had for the capacity", o.Speed)
 	}
@@ -216,7 +216,7 @@ func (c *crowd) step(ctx context.Context, rate float64, long time.Duration) (got
 	}
 	got = r.between(unsettled, long)
 	carried = float64(r.Acknowledged) >= nearlyAll*float64(r.Presses.Sent) && r.Dropped == 0
-	c.target.say("%.0f punches/s: %.0f acknowledged, p99 %s, carried: %t", rate, got.rate, brief(r.Presses.AcknowledgedIn.P99), carried)
+	c.target.say("%.0f punches/s: %.0f acknowledged, p99 %s, carried: %t", rate, got.rate, load.Brief(r.Presses.AcknowledgedIn.P99), carried)
 	if !carried {
 		err = c.calm(ctx, got.rate)
 	}

@@ -7,12 +7,13 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/lab/drill/audit"
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 //go:embed page.html
 var pageText string
 
-var page = template.Must(template.New("page").Funcs(template.FuncMap{"brief": brief}).Parse(pageText))
+var page = template.Must(template.New("page").Funcs(template.FuncMap{"brief": load.Brief}).Parse(pageText))
 
 // ledgerRow is one number of the audit.
 type ledgerRow struct {

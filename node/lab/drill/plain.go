@@ -47,5 +47,5 @@ func (p *Plain) String() string {
 		fmt.Fprintf(&refused, ", %d refused with %d", p.Refused[status], status)
 	}
 	return fmt.Sprintf("a plain client without retries sent %d punches: %d acknowledged (p50 %s, p99 %s)%s, %d without an answer, %d given up after %s",
-		p.Sent, p.Acknowledged, brief(p.AcknowledgedIn.P50), brief(p.AcknowledgedIn.P99), refused.String(), p.NoAnswer, p.GaveUp, plainTimeout)
+		p.Sent, p.Acknowledged, load.Brief(p.AcknowledgedIn.P50), load.Brief(p.AcknowledgedIn.P99), refused.String(), p.NoAnswer, p.GaveUp, plainTimeout)
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/times"
+	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
 
@@ -86,7 +87,7 @@ func (l *liveness) observe(o observation) (found []workload.Violation) {
 		l.longest[rule] = max(l.longest[rule], length)
 		if length > limit && !s.reported {
 			s.reported = true
-			found = append(found, workload.Violation{Rule: rule, Company: p.Company, Detail: fmt.Sprintf("no %s for %s", p.Activity, brief(length))})
+			found = append(found, workload.Violation{Rule: rule, Company: p.Company, Detail: fmt.Sprintf("no %s for %s", p.Activity, load.Brief(length))})
 		}
 		l.stalls[key] = s
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/lab/load"
 	"github.com/punchclock/punchclock/node/lab/workload"
 )
 
@@ -119,7 +120,7 @@ func (r *randomResult) printFailure(out io.Writer) {
 			number++
 			fmt.Fprintf(out, "  [%d] %s: %s\n", number, v.Company, v.Detail)
 			for _, a := range v.Attempts {
-				timeline = append(timeline, event{a.Sent, fmt.Sprintf("[%d] sent to %s; after %s: %s", number, a.Node, brief(a.Ended.Sub(a.Sent)), a.Response)})
+				timeline = append(timeline, event{a.Sent, fmt.Sprintf("[%d] sent to %s; after %s: %s", number, a.Node, load.Brief(a.Ended.Sub(a.Sent)), a.Response)})
 			}
 		}
 	}

@@ -331,7 +331,7 @@ func (r *run) outcome(result *load.Result, report *audit.Report, boxes *Outboxes
 		o.Notes = append(o.Notes, state.Distance)
 	}
 	if result.Late > lateAlready {
-		o.Notes = append(o.Notes, "the machine was busy: the generator began punches "+brief(result.Late)+" late at the 99th percentile, so the figures do not measure Punchclock")
+		o.Notes = append(o.Notes, "the machine was busy: the generator began punches "+load.Brief(result.Late)+" late at the 99th percentile, so the figures do not measure Punchclock")
 	}
 	if !o.hasLeases() {
 		o.Recovery.LeasesBack = nil

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/load"
 )
 
 // String returns the outcome as text for people.
@@ -89,7 +91,7 @@ func codes(n map[string]int) string {
 func (o *Outcome) writeHomes(line func(string, ...any)) {
 	line("%-12s %-8s %7s %7s %8s %9s %9s %9s", "home", "phase", "sent", "failed", "retries", "p50", "p99", "max")
 	for _, h := range o.Homes {
-		line("%-12s %-8s %7d %7d %8d %9s %9s %9s", h.Home, h.Phase, h.Sent, h.Failed, h.Retries, brief(h.P50), brief(h.P99), brief(h.Max))
+		line("%-12s %-8s %7d %7d %8d %9s %9s %9s", h.Home, h.Phase, h.Sent, h.Failed, h.Retries, load.Brief(h.P50), load.Brief(h.P99), load.Brief(h.Max))
 	}
 }
 
@@ -105,7 +107,7 @@ func (o *Outcome) writeGaps(line func(string, ...any)) {
 		if g.Open {
 			open = "  and to the end"
 		}
-		line("%-12s %-12s %9s %12s%s", g.Home, g.Entry, brief(g.Took), from, open)
+		line("%-12s %-12s %9s %12s%s", g.Home, g.Entry, load.Brief(g.Took), from, open)
 	}
 }
 
@@ -113,7 +115,7 @@ func (o *Outcome) writeGaps(line func(string, ...any)) {
 func (o *Outcome) members() string {
 	missed := "no node was missed"
 	if o.Recovery.LossSeen != nil {
-		missed = "the loss was seen " + brief(*o.Recovery.LossSeen) + " after the break"
+		missed = "the loss was seen " + load.Brief(*o.Recovery.LossSeen) + " after the break"
 	}
 	return missed + "; all nodes knew each other " + orNever(o.Recovery.MembersBack) + " after the heal" + o.leases()
 }
@@ -123,10 +125,10 @@ func (o *Outcome) outboxes() string {
 	b := o.Outboxes
 	emptied := "nothing waited at the heal"
 	if b.Emptied != nil {
-		emptied = "the punches that waited at the heal were recorded within " + brief(*b.Emptied)
+		emptied = "the punches that waited at the heal were recorded within " + load.Brief(*b.Emptied)
 	}
 	return fmt.Sprintf("%d devices that reach %s alone made %d punches: %d were kept on disk, %d of them flushed, the oldest after %s; %s; %d still wait, %d are in quarantine",
-		b.Devices, o.Victim, b.Punched, b.Kept, b.Flushed, brief(b.Oldest), emptied, b.Waiting, b.Refused)
+		b.Devices, o.Victim, b.Punched, b.Kept, b.Flushed, load.Brief(b.Oldest), emptied, b.Waiting, b.Refused)
 }
 
 // leases describes when the leases were back. It is empty on an engine without leases.
@@ -141,5 +143,5 @@ func orNever(d *time.Duration) string {
 	if d == nil {
 		return "(not seen)"
 	}
-	return brief(*d)
+	return load.Brief(*d)
 }

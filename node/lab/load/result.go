@@ -115,9 +115,9 @@ func (r *Result) Void() error {
 	case r.LocalErrors > 0:
 		return fmt.Errorf("%w: %d presses lacked a file descriptor, a port or memory", ErrVoid, r.LocalErrors)
 	case plain && r.Late > bound:
-		return fmt.Errorf("%w in time: begun %s late at p99, the bound is %s", ErrVoid, brief(r.Late), bound)
+		return fmt.Errorf("%w in time: begun %s late at p99, the bound is %s", ErrVoid, Brief(r.Late), bound)
 	case plain && r.Waited > bound:
-		return fmt.Errorf("%w in time: goroutines waited %s for a processor at p99, the bound is %s", ErrVoid, brief(r.Waited), bound)
+		return fmt.Errorf("%w in time: goroutines waited %s for a processor at p99, the bound is %s", ErrVoid, Brief(r.Waited), bound)
 	default:
 		return nil
 	}
@@ -130,7 +130,7 @@ func (s *rows) row(format string, args ...any) { _, _ = fmt.Fprintf(s, format+"\
 
 func (s *rows) counts(name string, c *Counts, l *Latencies) {
 	s.row("%-12s %8d %8d %8d %8d %8d %8d %10s %10s %10s", name, c.Sent, c.Acknowledged, c.Refused, c.Unresolved, c.Crossed, c.Retries,
-		brief(l.P50), brief(l.P99), brief(l.Max))
+		Brief(l.P50), Brief(l.P99), Brief(l.Max))
 }
 
 // String returns the result as an aligned table.
@@ -143,7 +143,7 @@ func (r *Result) String() string {
 	}
 	s.counts("all", &r.Counts, &r.Latencies)
 	s.row("%.0f punches/s over %s; %d sent again, %d of them without the same receipt; begun %s late at p99, %s at most",
-		r.Rate, r.Took.Round(100*time.Millisecond), r.Repeated, r.RepeatsWrong, brief(r.Late), brief(r.LateMax))
+		r.Rate, r.Took.Round(100*time.Millisecond), r.Repeated, r.RepeatsWrong, Brief(r.Late), Brief(r.LateMax))
 	if r.Skipped > 0 {
 		s.row("  %d presses were not sent, because the generator was too late", r.Skipped)
 	}
@@ -166,12 +166,12 @@ func (r *Result) String() string {
 func (r *Result) presses(s *rows) {
 	p := &r.Presses
 	s.row("presses: %d sent, %d acknowledged (p50 %s, p99 %s, max %s), %d given up, %d without an answer",
-		p.Sent, p.Acknowledged, brief(p.AcknowledgedIn.P50), brief(p.AcknowledgedIn.P99), brief(p.AcknowledgedIn.Max), p.GaveUp, p.NoAnswer)
+		p.Sent, p.Acknowledged, Brief(p.AcknowledgedIn.P50), Brief(p.AcknowledgedIn.P99), Brief(p.AcknowledgedIn.Max), p.GaveUp, p.NoAnswer)
 	for _, status := range slices.Sorted(maps.Keys(p.Refused)) {
 		s.row("  %d refused with status %d", p.Refused[status], status)
 	}
 	if len(p.Refused) > 0 {
-		s.row("  refusals: p50 %s, p99 %s, max %s", brief(p.RefusedIn.P50), brief(p.RefusedIn.P99), brief(p.RefusedIn.Max))
+		s.row("  refusals: p50 %s, p99 %s, max %s", Brief(p.RefusedIn.P50), Brief(p.RefusedIn.P99), Brief(p.RefusedIn.Max))
 	}
 }
 
@@ -183,19 +183,19 @@ func (r *Result) stress(s *rows) {
 	for i := range r.Phases {
 		p := &r.Phases[i]
 		s.row("%-8s %8.0f presses/s, %8.0f acknowledged/s (p99 %s), %8.0f refused/s (p99 %s), %8.0f given up/s",
-			p.Name, p.Sent, p.Acknowledged, brief(p.P99), p.Refused, brief(p.RefusalP99), p.GaveUp)
+			p.Name, p.Sent, p.Acknowledged, Brief(p.P99), p.Refused, Brief(p.RefusalP99), p.GaveUp)
 	}
 	switch {
 	case r.Recovery == nil:
 	case r.Recovery.Recovered:
-		s.row("recovered %s after the end of the overload: from then on p99 was below %s", brief(r.Recovery.After), recoveredP99)
+		s.row("recovered %s after the end of the overload: from then on p99 was below %s", Brief(r.Recovery.After), recoveredP99)
 	default:
 		s.row("not recovered: p99 was not below %s at the end", recoveredP99)
 	}
 }
 
-// brief formats a latency with few digits.
-func brief(d time.Duration) string {
+// Brief formats a duration with few digits.
+func Brief(d time.Duration) string {
 	switch {
 	case d < 10*time.Millisecond:
 		return d.Round(10 * time.Microsecond).String()

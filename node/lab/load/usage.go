@@ -73,7 +73,7 @@ func (c *CPU) String() string {
 }
 
 func describeCPU(of string, seconds, share float64, perPunch time.Duration) string {
-	return fmt.Sprintf("%s %.1fs (%.0f%%, %s per acknowledged punch)", of, seconds, 100*share, brief(perPunch))
+	return fmt.Sprintf("%s %.1fs (%.0f%%, %s per acknowledged punch)", of, seconds, 100*share, Brief(perPunch))
 }
 
 // usage is the CPU time used until a moment of the run.
