@@ -3,8 +3,6 @@ package compat
 import (
 	"encoding/json"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -76,7 +74,7 @@ func compareMigrations(old, current tree) (findings []string) {
 }
 
 var (
-	instrument   = regexp.MustCompile(`\.(?:Int|Float)64(?:Observable)?(\w+)\(\s*"([a-z_]+\.[a-z_.]+)",\s*(?:metric\.WithUnit\("([^"]*)"\))?`)
+	listedMetric = regexp.MustCompile("(?m)^\\| `([a-z_.]+)` \\| (\\w+) \\| (\\S+) \\|")
 	recordedName = regexp.MustCompile(`record: ([\w:]+)`)
 )
 
@@ -89,40 +87,29 @@ func compareMetrics(old, current tree) (findings []string) {
 	return findings
 }
 
-// readMetrics returns the names in Prometheus. It reads the source, because a node shows many only after their first event.
+// readMetrics returns the names in Prometheus. It reads the list that `make generate` writes from the source, because a node
+// shows many only after their first event.
 func (tr tree) readMetrics(t *testing.T) (names []string) {
 	namer := otlptranslator.NewMetricNamer("", otlptranslator.UnderscoreEscapingWithSuffixes)
 	types := map[string]otlptranslator.MetricType{
-		"Counter": otlptranslator.MetricTypeMonotonicCounter, "UpDownCounter": otlptranslator.MetricTypeNonMonotonicCounter,
-		"Gauge": otlptranslator.MetricTypeGauge, "Histogram": otlptranslator.MetricTypeHistogram,
+		"counter": otlptranslator.MetricTypeMonotonicCounter, "gauge": otlptranslator.MetricTypeGauge, "histogram": otlptranslator.MetricTypeHistogram,
 	}
-	err := fs.WalkDir(os.DirFS(tr.src), ".", func(path string, entry fs.DirEntry, err error) error {
-		if (path == ".cache" || path == ".git" || path == "node/lab") && entry.IsDir() { // in a worktree .git is a file
-			return fs.SkipDir
+	for _, m := range listedMetric.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, "docs/reference/metrics.md")), -1) {
+		name, err := namer.Build(otlptranslator.Metric{Name: m[1], Type: types[m[2]], Unit: m[3]})
+		if err != nil {
+			t.Fatal(err)
 		}
-		if err == nil && strings.HasSuffix(path, "/recording.yaml") {
-			for _, rule := range recordedName.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, path)), -1) {
-				names = append(names, rule[1])
-			}
+		if m[2] == "histogram" {
+			names = append(names, name+"_bucket", name+"_sum", name+"_count")
+		} else {
+			names = append(names, name)
 		}
-		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
-			return err
-		}
-		for _, m := range instrument.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, path)), -1) {
-			name, err := namer.Build(otlptranslator.Metric{Name: m[2], Unit: m[3], Type: types[m[1]]})
-			if err != nil {
-				return err
-			}
-			if m[1] == "Histogram" {
-				names = append(names, name+"_bucket", name+"_sum", name+"_count")
-			} else {
-				names = append(names, name)
-			}
-		}
-		return nil
-	})
-	if err != nil || len(names) < 20 {
-		t.Fatalf("%s has %d metrics: %v", tr.name, len(names), err)
+	}
+	if len(names) < 20 {
+		t.Fatalf("%s has only %d metrics", tr.name, len(names))
+	}
+	for _, rule := range recordedName.FindAllStringSubmatch(mustRead(t, filepath.Join(tr.src, "tracing/monitoring/rules/recording.yaml")), -1) {
+		names = append(names, rule[1])
 	}
 	return names
 }
