@@ -47,8 +47,12 @@ func TestOvertimeIsRequestedOnThePhone(t *testing.T) {
 	ask(7, "04:00", "07:00") // She asks for more than she worked, and after midnight.
 	ask(12, "14:00", "16:00")
 
+	wait(t, "the hour that she worked of her request", func() bool {
+		return len(api[struct{ Days []object }](s.shop, s.token, "GET /v1/waiting-time", nil, 200).Days) == 1
+	})
 	boss = s.open("/board/requests", s.token)
-	for _, left := range []string{"2", "1"} {
+	// That hour has a row of its own beside the two requests, and goes with the first.
+	for _, left := range []string{"3", "1"} {
 		boss.await(`document.querySelectorAll(".inbox > li").length === ` + left)
 		boss.hit("Approve")
 	}
