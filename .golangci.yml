@@ -66,7 +66,7 @@ linters:
             - "!**/scripts/**"
             - "!**/apitest/requests.go"
             - "!**/monitoringtest/**"
-            # The admin API, the console's stream, stored drills and --json keep the forms of the standard library.
+            # The admin API, the console's stream, stored drills and --json keep the forms of encoding/json.
             - "!**/adminapi/adminapi.go"
             - "!**/adminapi/client.go"
             - "!**/console/console.go"
@@ -78,11 +78,11 @@ linters:
             - "!**/auth/keys.go"
             - "!**/provider/exchange.go"
             - "!**/cmd/punchclock/degrade.go"
-            # The types of the WebAuthn library are tagged for the standard library, and passkeys are stored in that form.
+            # The types of the WebAuthn library are tagged for encoding/json, and passkeys are stored in that form.
             - "!**/signin/passkey.go"
           deny:
             - pkg: encoding/json$
-              desc: use github.com/go-json-experiment/json
+              desc: use encoding/json/v2
         everywhere:
           deny:
             - pkg: math/rand$

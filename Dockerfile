@@ -3,7 +3,7 @@
 # The image that has the program. By default that is the stage below, which builds it from this source.
 ARG PROGRAM=source
 
-FROM golang:1.26-trixie AS source
+FROM golang:1.27-trixie AS source
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

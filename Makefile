@@ -15,14 +15,14 @@ LDFLAGS := -X github.com/punchclock/punchclock/node.Version=$(VERSION) \
 
 # Tools built from the Go module proxy.
 TOOLS         := $(CURDIR)/.cache/bin
-GOLANGCI      := v2.15.0
+GOLANGCI      := v2.16.0
 GOLANGCI_LINT := $(TOOLS)/golangci-lint-$(GOLANGCI)
-APIDIFF       := $(TOOLS)/v0.0.0-20261121134650-e1094eeca1b5/apidiff
-DEADCODE      := $(TOOLS)/v0.53.0/deadcode
+APIDIFF       := $(TOOLS)/v0.0.0-20261211212107-2c960c75c82f/apidiff
+DEADCODE      := $(TOOLS)/v0.54.0/deadcode
 GOTESTSUM     := $(TOOLS)/v1.13.0/gotestsum
-OASDIFF       := $(TOOLS)/v1.39.0/oasdiff
+OASDIFF       := $(TOOLS)/v1.46.0/oasdiff
 # The version in tracing/monitoring/collector/builder.yaml.
-OTELCOL_VERSION := v0.158.0
+OTELCOL_VERSION := v0.167.0
 OTELCOL         := $(TOOLS)/otelcol-$(OTELCOL_VERSION)
 
 LAST_RELEASE = $(shell grep -oE '^[0-9a-f]+' scripts/compat/releases | tail -n 1)
@@ -101,7 +101,6 @@ compat: postgres browser releases ## Compare the tree with the last release, and
 
 .PHONY: clients
 clients: postgres $(GOLANGCI_LINT) ## Generate a Go client and TypeScript types from the OpenAPI document, and call a node through each
-	@scripts/setup linters
 	scripts/clients/run
 	$(DEV) cd scripts/clients && $(GOLANGCI_LINT) run
 

@@ -186,9 +186,10 @@ func TestTheClock(t *testing.T) {
 		// A punch that is stored gets its receipt before any refusal, whatever this node's clock says.
 		known := punch.IDAt(ahead)
 		at := known.Time()
-		p := punch.Punch{Request: punch.Request{Company: company, Employee: "ben", ID: known, Kind: punch.In},
-			Stamp: punch.Stamp{ReceivedAt: punch.Microseconds(time.Now()), EntryRegion: "us-east"},
-			Route: punch.Route{HomeRegion: "us-east", Epoch: 1, Zone: "Europe/Berlin"},
+		p := punch.Punch{
+			Company: company, Employee: "ben", ID: known, Kind: punch.In,
+			ReceivedAt: punch.Microseconds(time.Now()), EntryRegion: "us-east",
+			HomeRegion: "us-east", Epoch: 1, Zone: "Europe/Berlin",
 		}
 		if out := w.store.Writer("us-east").Write(longtest.Context(t), []punch.Item{{Ctx: longtest.Context(t), Punch: p}}); out[0].Err != nil {
 			t.Fatal(out[0].Err)

@@ -23,8 +23,11 @@ jobs:
           fetch-depth: 0  # make compat builds the releases
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: hashicorp/setup-terraform@v3
         with:
           terraform_version: "1.11.4"

@@ -31,8 +31,11 @@ jobs:
           fetch-depth: 0  # some tests build the last release
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
 
       - name: Install the vendor's binary
         working-directory: ${{ runner.temp }}

@@ -63,7 +63,7 @@ jobs:
       # action would install exactly the patch release of the go line, which is only a minimum.
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
       - run: make release
       # The published binaries are stripped, and for such a binary govulncheck reports every advisory of each module, even
@@ -71,7 +71,7 @@ jobs:
       # packages again, with their symbols.
       - name: Check the binaries for known vulnerabilities
         run: |
-          go install golang.org/x/vuln/cmd/govulncheck@v1.10.0
+          go install golang.org/x/vuln/cmd/govulncheck@v1.11.0
           for arch in amd64 arm64; do
             for program in punchclock punchclock-lab; do
               binary=$RUNNER_TEMP/$program-linux-$arch

@@ -3,12 +3,11 @@ package attendance
 import (
 	"cmp"
 	"crypto/sha256"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"sort"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"

@@ -22,11 +22,9 @@ func TestReceipt(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := Receipt{
-		Receipt: punch.Receipt{
-			Company: "acme", Employee: "e1", ID: r.ID, Kind: punch.In, PunchedAt: punch.Microseconds(r.At),
-			ReceivedAt: recordedAt.Add(-time.Millisecond), RecordedAt: recordedAt, Zone: "Europe/Berlin", UTCOffset: 3600,
-			HomeRegion: "eu-west", EntryRegion: "us-east", Late: true, TraceID: "0af7651916cd43dd8448eb211c80319c",
-		},
+		Company: "acme", Employee: "e1", ID: r.ID, Kind: punch.In, PunchedAt: punch.Microseconds(r.At),
+		ReceivedAt: recordedAt.Add(-time.Millisecond), RecordedAt: recordedAt, Zone: "Europe/Berlin", UTCOffset: 3600,
+		HomeRegion: "eu-west", EntryRegion: "us-east", Late: true, TraceID: "0af7651916cd43dd8448eb211c80319c",
 		Node: "eu-west-n1", Endpoint: urls[0], Attempts: 1,
 	}
 	if got != want {

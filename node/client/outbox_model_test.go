@@ -41,7 +41,7 @@ func (s *flaky) Punch(_ context.Context, r Request) (Receipt, error) {
 	switch {
 	case what == 0:
 		s.recorded[r.ID] = true
-		return Receipt{Receipt: punch.Receipt{ID: r.ID, Employee: r.Employee, RecordedAt: recordedAt}}, nil
+		return Receipt{ID: r.ID, Employee: r.Employee, RecordedAt: recordedAt}, nil
 	case what == 1: // the answer is lost
 		s.recorded[r.ID] = true
 		return Receipt{}, noAnswer(0, errors.New("connection reset"))

@@ -47,7 +47,7 @@ func (o *Outbox) loadDamaged(name string) (Entry, error) {
 		return e, err
 	}
 	id, _ := punch.ParseID(name[:idLength]) // isPunchFile has checked it
-	return Entry{Request: Request{ID: id}, Corrupt: err, File: quarantineDir + "/" + name}, nil
+	return Entry{ID: id, Corrupt: err, File: quarantineDir + "/" + name}, nil
 }
 
 // Release moves a quarantined punch back to the waiting ones. A person calls it after removing the reason of the refusal.

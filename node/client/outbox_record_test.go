@@ -11,13 +11,13 @@ import (
 func FuzzEntry(f *testing.F) {
 	id := punch.IDAt(time.UnixMilli(1688000000000))
 	for _, k := range []Entry{
-		{Request: Request{ID: id, Employee: "anna", Kind: punch.In}, KeptAt: recordedAt, revision: 1},
+		{ID: id, Employee: "anna", Kind: punch.In, KeptAt: recordedAt, revision: 1},
 		{
-			Request: Request{ID: id, Employee: "b", Kind: "x", At: recordedAt, Source: "g", Note: "\x00\u2028"}, revision: 7,
+			ID: id, Employee: "b", Kind: "x", At: recordedAt, Source: "g", Note: "\x00\u2028", revision: 7,
 			Refusal: &Refusal{At: recordedAt, Code: punch.Conflict, Status: 409},
 		},
 		{
-			Request: Request{ID: id, Employee: "c", Kind: punch.In}, Corrects: id, revision: 2,
+			ID: id, Employee: "c", Kind: punch.In, Corrects: id, revision: 2,
 			Refusal: &Refusal{Code: punch.ClockAhead}, Correction: &Correction{ID: id.String(), PunchedAt: recordedAt},
 		},
 	} {
@@ -42,7 +42,7 @@ func FuzzEntry(f *testing.F) {
 				}
 			}
 		}
-		mine := Entry{Request: Request{ID: id, Employee: employee, Kind: punch.In, Note: note}, KeptAt: recordedAt, revision: 1}
+		mine := Entry{ID: id, Employee: employee, Kind: punch.In, Note: note, KeptAt: recordedAt, revision: 1}
 		content, err = mine.encode()
 		if err != nil {
 			return

@@ -26,9 +26,9 @@ func TestResendPutsBackWhatWasRecordedSince(t *testing.T) {
 			r.At = r.ID.Time().Add(-time.Hour)
 		}
 		sent = append(sent, r)
-		receipt := Receipt{Receipt: punch.Receipt{
+		receipt := Receipt{
 			ID: r.ID, Employee: r.Employee, Kind: r.Kind, PunchedAt: cmp.Or(r.At, r.ID.Time()), RecordedAt: at(i), HomeRegion: "x",
-		}}
+		}
 		if err := o.removeRecorded([]Request{r}, []Receipt{receipt}); err != nil {
 			t.Fatal(err)
 		}

@@ -5,15 +5,13 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 // busyService records every punch and asks for stored ones five minutes later.
 type busyService struct{ uploaded func() }
 
 func (busyService) Punch(_ context.Context, r Request) (Receipt, error) {
-	return Receipt{Receipt: punch.Receipt{ID: r.ID, Employee: r.Employee}, UploadAfter: 5 * time.Minute}, nil
+	return Receipt{ID: r.ID, Employee: r.Employee, UploadAfter: 5 * time.Minute}, nil
 }
 
 func (s busyService) PunchBatch(ctx context.Context, requests []Request) ([]Outcome, error) {

@@ -266,9 +266,9 @@ func BenchmarkPut(b *testing.B) {
 func TestReceiptsAreKeptWithinBounds(t *testing.T) {
 	o := mustOutbox(t, OutboxConfig{Receipts: true})
 	name := filepath.Join(o.cfg.Dir, receiptsFile)
-	receipt := Receipt{Receipt: punch.Receipt{
+	receipt := Receipt{
 		ID: punch.NewID(), Employee: "e1", RecordedAt: recordedAt, UTCOffset: -12600, HomeRegion: "x", Late: true,
-	}}
+	}
 	if err := os.WriteFile(name, []byte(`{"id":"torn`), fileMode); err != nil {
 		t.Fatal(err)
 	}

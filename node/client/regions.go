@@ -2,14 +2,13 @@ package client
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Region is the state of a region as the asked node knows it.

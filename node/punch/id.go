@@ -4,8 +4,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 )
 
 // ID is a UUIDv7 (RFC 9562). The caller makes it once for a punch and keeps it over all retries.
@@ -40,7 +39,7 @@ func ParseID(s string) (ID, error) {
 		return ID{}, ErrNotUUIDv7
 	}
 	u, err := uuid.Parse(s)
-	if err != nil || u.Version() != 7 || u.Variant() != uuid.RFC4122 {
+	if err != nil || u[6]&0xf0 != 0x70 || u[8]&0xc0 != 0x80 { // the version and the variant, as IDAt writes them
 		return ID{}, ErrNotUUIDv7
 	}
 	return ID(u), nil

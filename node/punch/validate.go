@@ -110,10 +110,11 @@ func validNote(s string) error {
 func Stamped(r Request, now time.Time, entryRegion, traceID string) Punch {
 	now = Microseconds(now)
 	age := now.Sub(r.PunchedAt())
-	return Punch{Request: r, Stamp: Stamp{
+	return Punch{
+		Request:    r,
 		ReceivedAt: now, EntryRegion: entryRegion, TraceID: traceID,
 		Late: age > LateAfter, NeedsReview: age > ReviewAfter,
-	}}
+	}
 }
 
 // CheckClock refuses a punch whose time is more than skew ahead of its arrival, with ClockAhead. The refusal is not

@@ -2,11 +2,10 @@ package web
 
 import (
 	"embed"
+	"encoding/json/v2"
 	"fmt"
 	"io/fs"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 )
 
 //go:generate go run ./bundle

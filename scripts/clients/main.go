@@ -8,9 +8,9 @@ import (
 	"net/http"
 	"os"
 	"time"
+	"uuid"
 
 	api "example.com/clients/_api"
-	"github.com/google/uuid"
 	"github.com/oapi-codegen/runtime/types"
 )
 
@@ -80,10 +80,7 @@ func readEmployee(ctx context.Context, client *api.ClientWithResponses) error {
 
 // punch uses one id for two different punches, in order to read both a receipt and an error.
 func punch(ctx context.Context, client *api.ClientWithResponses) error {
-	id, err := uuid.NewV7()
-	if err != nil {
-		return err
-	}
+	id := types.UUID(uuid.NewV7())
 	for _, kind := range []api.Kind{api.KindIn, api.KindOut} {
 		resp, err := client.RecordPunchWithResponse(ctx, nil, api.Punch{Id: id, Employee: "anna", Kind: kind})
 		switch {

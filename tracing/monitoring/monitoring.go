@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Files holds rules/*.yaml, dashboards/*.json and collector/*.yaml.

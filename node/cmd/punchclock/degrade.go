@@ -40,7 +40,7 @@ func (c *degradeCommand) Run(ctx context.Context, out io.Writer) error {
 
 func (c *degradeCommand) set(ctx context.Context, client adminapi.Client, region string, long time.Duration, out io.Writer) error {
 	list, err := client.Degrade(ctx, adminapi.DegradeRequest{
-		Level: c.Level, Region: region, Request: adminapi.Request{For: long, GossipOnly: c.GossipOnly},
+		Level: c.Level, Region: region, For: long, GossipOnly: c.GossipOnly,
 	})
 	if err != nil {
 		return err

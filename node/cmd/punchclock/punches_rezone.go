@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/punchfile/rezone"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/text/names"
@@ -92,7 +91,7 @@ func (c *rezoneCommand) rezone(ctx context.Context, out io.Writer, db *store.DB,
 	moves = slices.DeleteFunc(moves, func(m rezone.Move) bool { return len(c.Source) > 0 && !slices.Contains(c.Source, m.Source) })
 	for _, m := range moves {
 		if c.Move {
-			request := &change.Request{Change: roster.Change{Company: c.Company}, By: c.actor(), Home: home}
+			request := &change.Request{Company: c.Company, By: c.actor(), Home: home}
 			if _, err := db.Apply(ctx, request, change.Correction{Employee: span.Employee, Correction: m.Correction()}); err != nil {
 				return 0, fmt.Errorf("%w (--move needs the database account of the nodes)", err)
 			}

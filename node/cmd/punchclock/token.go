@@ -37,10 +37,8 @@ type tokenCommand struct {
 // Run implements the command.
 func (c *tokenCommand) Run(out io.Writer) error {
 	return auth.WriteToken(out, auth.TokenOptions{
-		Claims: auth.Claims{
-			Company: c.Company, Subject: c.Subject, Role: auth.Role(c.Role), Team: c.Team,
-			Issuer: c.Issuer, Audience: c.Audience, TTL: c.TTL,
-		},
+		Company: c.Company, Subject: c.Subject, Role: auth.Role(c.Role), Team: c.Team,
+		Issuer: c.Issuer, Audience: c.Audience, TTL: c.TTL,
 		KeyFile: c.KeyFile, NewKey: c.NewKey, JWKSFile: c.JWKS,
 	}, time.Now())
 }

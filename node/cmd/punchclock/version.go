@@ -2,13 +2,12 @@ package main
 
 import (
 	_ "embed"
+	"encoding/json/v2"
 	"fmt"
 	"io"
 	"runtime"
 	"runtime/debug"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node"
 	"github.com/punchclock/punchclock/node/attendance"

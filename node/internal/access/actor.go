@@ -30,7 +30,7 @@ func Caller(id auth.Identity) Actor {
 // Operator returns the actor for a command, which acts as an operator because it holds the database's credentials. The name
 // is for the audit log, and is not verified.
 func Operator(name string) Actor {
-	return Actor{Identity: auth.Identity{Role: auth.Operator}, Logged: board.Actor{Name: name, Role: string(auth.Operator)}}
+	return Actor{Role: auth.Operator, Logged: board.Actor{Name: name, Role: string(auth.Operator)}}
 }
 
 // Named returns an actor without rights. It names in the audit log someone who has shown no token, but a code or a link.

@@ -21,9 +21,9 @@ func TestWhosePhoneASiteManagerReplaces(t *testing.T) {
 		allowed bool
 	}{
 		"at her site":          {"ana", Colleague{Member: soho}, true},
-		"in her team":          {"ana", Colleague{Member: board.Member{Team: "bar", Site: "venice"}}, true},
-		"about to come":        {"ana", Colleague{Member: board.Member{NextSite: "soho"}}, true},
-		"elsewhere":            {"ana", Colleague{Member: board.Member{Team: "soho", Site: "bar"}}, false},
+		"in her team":          {"ana", Colleague{Team: "bar", Site: "venice"}, true},
+		"about to come":        {"ana", Colleague{NextSite: "soho"}, true},
+		"elsewhere":            {"ana", Colleague{Team: "soho", Site: "bar"}, false},
 		"not on the roster":    {"ana", Colleague{}, false},
 		"with a further role":  {"ana", Colleague{Member: soho, Privileged: true}, false},
 		"herself":              {"lea", Colleague{Member: soho}, false},

@@ -38,7 +38,7 @@ func TestStreamsAndLongPollsEndWithTheRoleOrEmployment(t *testing.T) {
 			{"/v1/changes?after=1&wait=30s", `{"changes":[],"next":1}`},
 		} {
 			h := newHarness(t, func(_ *Config, d *Deps) {
-				f := fadingAccess{Leavers: d.Leavers, Authenticator: &plainTokens{Authenticator: d.Auth}, feed: &revokingFeed{numbered: numbered{n: int64(changes)}}, refusal: refusal}
+				f := fadingAccess{Leavers: d.Leavers, Authenticator: &plainTokens{Authenticator: d.Auth}, feed: &revokingFeed{n: int64(changes)}, refusal: refusal}
 				d.Auth, d.Leavers, d.Feed = f, f, f.feed
 			})
 			if got := h.getWithToken(t.Context(), c.path, "acme/operator/mia").Body.String(); got != c.want {

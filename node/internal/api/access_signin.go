@@ -1,10 +1,9 @@
 package api
 
 import (
+	"encoding/json/jsontext"
 	"net/http"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"

@@ -94,8 +94,9 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 			StandardDay: settings.StandardDayMinutes, LongestSession: settings.LongestSessionMinutes,
 			Workplace:    outline(settings.Workplace),
 			OutsideShift: slices.ContainsFunc(co.Settings, func(s attendance.Settings) bool { return s.OutsideShift != nil }),
+
+			wireOvertimeRequests: co.overtimeRequests(""),
 		}
-		w.wireOvertimeRequests = co.overtimeRequests("")
 		w.Profile, w.Costs, err = a.profileAndCosts(c, home, look)
 		return err
 	})

@@ -81,7 +81,7 @@ func (a *API) zoneOfCorrection(c *call, home string, w *correction.Input) (*time
 	if co.On(date).Workplace == nil {
 		return a.zoneOf(c, home, w.Employee)
 	}
-	s := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: w.Employee}, From: date, To: date, Limit: 1}
+	s := board.Span{Company: c.caller.Company, Employee: w.Employee, From: date, To: date, Limit: 1}
 	page, _, err := a.store.Rota(c.ctx, home, s, board.Look{Fresh: true})
 	if err != nil {
 		return nil, err

@@ -253,9 +253,9 @@ func situations(tb testing.TB, s *shop, h *harness, operation string) map[string
 	people := changes(hire, 200, auth.Payroll)
 	people[404] = unknownCompany(hire, auth.Manager)
 	people[409] = conflict(hire)
-	people[412] = situation{request: request{
+	people[412] = situation{
 		method: "POST", path: "/v1/roster/settings?rebuild=1", authorization: manager, body: `{"zone":"UTC"}`, header: http.Header{"If-Match": {`"outdated"`}},
-	}}
+	}
 	people[503] = down(hire)
 
 	guess := request{method: "POST", path: "/v1/people/known/pin", authorization: kiosk, body: `{"pin":"4711"}`}

@@ -262,7 +262,7 @@ func (r *reportReader) readPages(c *call, pages [][]timesheet.GridPosition) ([]t
 func (r *reportReader) readPage(ctx context.Context, a *API, listed []timesheet.GridPosition) (people []timesheet.SummedPerson, err error) {
 	if !r.withDays {
 		for _, e := range listed {
-			people = append(people, timesheet.SummedPerson{Person: board.Person{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site}})
+			people = append(people, timesheet.SummedPerson{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site})
 		}
 		return people, nil
 	}

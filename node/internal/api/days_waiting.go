@@ -52,7 +52,7 @@ func (a *API) searchWaiting(c *call, p *parameters, unflagged bool, describe fun
 	}
 	var body any
 	err := a.deps.Homes.AtHome(c.ctx, scope.Company, func(home string) (err error) {
-		s := &waitingSearch{Query: inbox.Query{Scope: scope, From: from, To: to}, c: c, home: home}
+		s := &waitingSearch{Scope: scope, From: from, To: to, c: c, home: home}
 		if s.company, err = a.company(c, home, board.Look{Fresh: true}); err != nil {
 			return err
 		}
@@ -195,7 +195,7 @@ func (a *API) waitingSum(c *call) (reply, error) {
 		// A decision queues its fold, so the sum would otherwise still have the days that a manager has just decided.
 		settled := !a.mayBePending(c, s.home, s.To)
 		if !settled {
-			settled = a.settle(c, s.home, reliance{Settlement: fold.Settlement{From: s.From, To: s.To}, patience: pagePatience}).Done
+			settled = a.settle(c, s.home, reliance{From: s.From, To: s.To, patience: pagePatience}).Done
 		}
 		found, next, err := s.find(fold.DayKey{}, maxWaitingRead)
 		if err != nil {

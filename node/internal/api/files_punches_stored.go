@@ -2,9 +2,8 @@ package api
 
 import (
 	"context"
+	"encoding/json/v2"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
@@ -184,7 +183,7 @@ func (s storedFiles) SaveRecords(ctx context.Context, put, gone []*undo.Record) 
 // People implements punchfile.Roster with the caller's roster, including leavers.
 func (s storedFiles) People(ctx context.Context) (everyone []table.RosterName, err error) {
 	var list []people.Person
-	q := people.Query{Scope: board.Scope{Company: s.call.caller.Company}, Limit: table.MaxTimecardPeople + 1}
+	q := people.Query{Company: s.call.caller.Company, Limit: table.MaxTimecardPeople + 1}
 	err = s.api.deps.Homes.AtHome(ctx, q.Company, func(home string) (err error) {
 		list, _, err = s.api.store.Staff(ctx, home, &q, board.Look{Fresh: true})
 		return err
@@ -212,7 +211,7 @@ func (s storedFiles) Company(ctx context.Context) (found table.TimecardCompany, 
 // PlannedZones implements punchfile.Roster.
 func (s storedFiles) PlannedZones(ctx context.Context, q table.PlanQuery) (plan table.PlanPage, err error) {
 	var page rota.Page
-	span := board.Span{Scope: board.Scope{Company: s.call.caller.Company, Employee: q.Employee}, From: q.From, To: q.To, After: q.Cursor, Limit: q.Limit}
+	span := board.Span{Company: s.call.caller.Company, Employee: q.Employee, From: q.From, To: q.To, After: q.Cursor, Limit: q.Limit}
 	err = s.api.deps.Homes.AtHome(ctx, span.Company, func(home string) (err error) {
 		page, _, err = s.api.store.Rota(ctx, home, span, board.Look{Fresh: true})
 		return err

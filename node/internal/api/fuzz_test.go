@@ -2,13 +2,13 @@ package api
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"errors"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"go.opentelemetry.io/otel/attribute"
 
 	"github.com/punchclock/punchclock/node/punch"

@@ -152,7 +152,7 @@ func (a *API) decideLeave(c *call) (reply, error) {
 
 func (a *API) leaveBalances(c *call) (reply, error) {
 	p := c.parameters("year", "date")
-	s := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: c.r.PathValue("employee")}}
+	s := board.Span{Company: c.caller.Company, Employee: c.r.PathValue("employee")}
 	date, chosen := p.date("date")
 	if year := p.text("year"); year != "" {
 		// Whatever its first month, a leave year contains 31 December of the year after which it is named.
@@ -236,7 +236,7 @@ func (a *API) readAllowances(c *call) (reply, error) {
 }
 
 func (a *API) readPersonalAllowances(c *call) (reply, error) {
-	s := board.Span{Scope: board.Scope{Company: c.caller.Company, Employee: c.r.PathValue("employee")}, From: attendance.DateOf(c.at), To: attendance.DateOf(c.at)}
+	s := board.Span{Company: c.caller.Company, Employee: c.r.PathValue("employee"), From: attendance.DateOf(c.at), To: attendance.DateOf(c.at)}
 	if err := c.parameters().err; err != nil {
 		return reply{}, err
 	}

@@ -122,7 +122,7 @@ func TestStreamsAndLongPollsEndWithTheirSession(t *testing.T) {
 		{"/v1/days/events", "id: 1\ndata: {\"last\":1}\n\n", 0},
 		{"/v1/changes?after=1&wait=30s", `{"changes":[],"next":1}`, 1},
 	} {
-		f := &revokingFeed{numbered: numbered{n: c.changes}}
+		f := &revokingFeed{n: c.changes}
 		h := newHarness(t, func(_ *Config, d *Deps) { f.tokens.Authenticator, d.Auth, d.Feed = d.Auth, &f.tokens, f })
 		if got := h.getWithToken(t.Context(), c.path, "acme/operator/mia").Body.String(); got != c.want || f.n != 2 {
 			t.Errorf("%s sent %q and waited until change %d, want %q and change 2", c.path, got, f.n, c.want)

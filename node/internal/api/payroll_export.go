@@ -160,7 +160,7 @@ func (a *API) newPayExport(c *call, q *payExportQuery) *payroll.Export {
 		return run.Read(board.Span{From: q.From, To: q.To, After: after, Limit: limit})
 	}
 	run.Person = func(employee string) ([]board.Person, error) {
-		people, _, err := run.Read(board.Span{Scope: board.Scope{Employee: employee}, From: q.From, To: q.To, Limit: 1})
+		people, _, err := run.Read(board.Span{Employee: employee, From: q.From, To: q.To, Limit: 1})
 		return people, err
 	}
 	return run
@@ -212,7 +212,7 @@ func (co *company) completenessOfRun(run *payroll.Export) (board.Completeness, *
 
 // eachPayout visits the payouts whose dates lie in an export.
 func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.Listed)) error {
-	span := board.Span{Scope: board.Scope{Company: export.Company}, From: export.From, To: export.To}
+	span := board.Span{Company: export.Company, From: export.From, To: export.To}
 	q := store.PayoutQuery{Span: span, Limit: payoutsPage}
 	for {
 		var page []ledger.Listed

@@ -133,7 +133,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		// A run that is still under way cannot be complete, and the days of a closed one no longer change.
 		settled := fold.Settled{Done: true}
 		if r.State != payroll.Closed && r.To < r.calendar.Today {
-			settled = a.settle(c, r.home, reliance{Settlement: fold.Settlement{From: r.From, To: r.To}, patience: pagePatience}).Settled
+			settled = a.settle(c, r.home, reliance{From: r.From, To: r.To, patience: pagePatience}).Settled
 		}
 		open, err := a.openPoints(c, r)
 		if err != nil {
@@ -198,7 +198,7 @@ func (a *API) payRunAdjustments(c *call) (reply, error) {
 		p.fail(notCursor())
 	}
 	return a.answerPayRun(c, p, func(r *chosenRun) (any, error) {
-		span := board.Span{Scope: board.Scope{Company: c.caller.Company}, From: r.From, To: r.To, Limit: limit + 1}
+		span := board.Span{Company: c.caller.Company, From: r.From, To: r.To, Limit: limit + 1}
 		list, err := a.store.PayRunChanges(c.ctx, r.home, span, after)
 		if err != nil {
 			return nil, err
@@ -211,7 +211,7 @@ func (a *API) payRunAdjustments(c *call) (reply, error) {
 		for i := range list {
 			x := &list[i]
 			w.Adjustments = append(w.Adjustments, wireRunAdjustment{
-				Item:   payroll.Item{Employee: x.Employee, Name: x.Name, Date: x.WorkDate},
+				Employee: x.Employee, Name: x.Name, Date: x.WorkDate,
 				MadeAt: timesheet.LocalTime(x.MadeAt, r.co.location(r.To)), Causes: x.Causes(), Difference: x.Adjustment,
 			})
 		}

@@ -159,7 +159,7 @@ func (a *API) withdrawSignOffs(c *call) (reply, error) {
 		return reply{}, err
 	}
 	return reply{status: http.StatusNoContent}, a.withPayRun(c, c.parameters("date"), func(r *chosenRun) error {
-		_, err := a.apply(c, roster.Change{}, change.SignOffWithdrawal{RunPeople: change.RunPeople{Run: r.Run, Employees: w.Employees}})
+		_, err := a.apply(c, roster.Change{}, change.SignOffWithdrawal{Run: r.Run, Employees: w.Employees})
 		return err
 	})
 }

@@ -27,9 +27,9 @@ func (a *API) addPlace(c *call) (reply, error) {
 	}
 	if placed.New {
 		// The place affects the same dates as adding the punch would, so it is reported as such a correction.
-		a.deps.Corrected(placed.Home, key.Company, &correction.Entry{Employee: key.Employee, Correction: attendance.Correction{
-			Op: attendance.OpAdd, Decision: attendance.Accepted, At: placed.PunchedAt, WorkDate: attendance.DateOf(placed.PunchedAt.UTC()),
-		}})
+		a.deps.Corrected(placed.Home, key.Company, &correction.Entry{
+			Employee: key.Employee, Op: attendance.OpAdd, Decision: attendance.Accepted, At: placed.PunchedAt, WorkDate: attendance.DateOf(placed.PunchedAt.UTC()),
+		})
 	}
 	return c.answerChange(placed.Place, !placed.New)
 }

@@ -1,12 +1,11 @@
 package api
 
 import (
+	"encoding/json/v2"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 )

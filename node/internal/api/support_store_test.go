@@ -134,8 +134,8 @@ func newStaffedShop(tb testing.TB) *shop {
 		Cycle: []*attendance.Shift{{Start: 8 * 60, End: 17 * 60}}, Rounding: &attendance.Rounding{Minutes: 15, Mode: attendance.RoundDown},
 	}})
 	s.apply(change.Assignments{
-		{Employee: "anna", Assignment: attendance.Assignment{From: today - 2, Schedule: "office"}},
-		{Employee: "ben", Assignment: attendance.Assignment{From: today, Schedule: "office"}},
+		{Employee: "anna", From: today - 2, Schedule: "office"},
+		{Employee: "ben", From: today, Schedule: "office"},
 	})
 	s.record(punch.Request{Employee: "anna", Kind: punch.In, At: now.Add(-49 * time.Hour)})
 	s.record(punch.Request{Employee: "anna", Kind: punch.Out, At: now.Add(-41*time.Hour + 7*time.Minute)})

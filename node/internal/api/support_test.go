@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"io"
 	"log/slog"
 	"maps"
@@ -17,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"

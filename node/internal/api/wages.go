@@ -64,7 +64,7 @@ func (a *API) readWages(c *call, home string, list []people.Person, body *wireWa
 	}
 	for i := range list {
 		person := &list[i]
-		body.Employees = append(body.Employees, wireRates{Named: wages.Named{Employee: person.ID, Name: person.Name}, Team: person.Team, Rates: rates[person.ID]})
+		body.Employees = append(body.Employees, wireRates{Employee: person.ID, Name: person.Name, Team: person.Team, Rates: rates[person.ID]})
 	}
 	if len(list) == 1 {
 		body.Employees[0].History, err = a.store.WageHistory(c.ctx, home, company, list[0].ID)

@@ -40,7 +40,7 @@ func (a *API) costReport(c *call) (reply, error) {
 	}
 	only := p.choice("only", "planned", "actual")
 	asFile := p.choice("format", "json", "csv") == "csv"
-	r := &costReader{drafts: p.flag("drafts"), Estimate: wages.Estimate{Options: &setup.Options, Planned: only != "actual", Actual: only != "planned"}}
+	r := &costReader{drafts: p.flag("drafts"), Options: &setup.Options, Planned: only != "actual", Actual: only != "planned"}
 	if r.drafts {
 		// A team's manager who is also payroll sees everybody's costs, but only the drafts of her team.
 		c.action = rights.SeeDrafts

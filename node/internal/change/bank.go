@@ -2,12 +2,10 @@ package change
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"slices"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/punch"
@@ -112,7 +110,7 @@ func (d *decision) checkBankEntry(employee string, e *ledger.Entry) error {
 		return nil
 	}
 	if d.stored.Balance == nil {
-		return &NeedsBalance{Span: fold.Span{Employee: employee, From: e.Date}, Today: d.today, Bank: true}
+		return &NeedsBalance{Employee: employee, From: e.Date, Today: d.today, Bank: true}
 	}
 	// Hours beyond the balance would have no rate, so this payout cannot overdraw.
 	balance := d.stored.Balance

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -27,7 +26,7 @@ func rebuildByCommand(s attendance.Settings, paidOutUntil attendance.Date) error
 	f.Settings[today-100] = bankingSettings(today-100, 1)
 	f.PaidOutUntil = &paidOutUntil
 
-	request := &Request{By: operator.By, Change: roster.Change{Today: today, Rebuild: true}}
+	request := &Request{By: operator.By, Today: today, Rebuild: true}
 	plan, err := Decide(request, f, Settings{s})
 	if err != nil {
 		return err

@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/leave"
-	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
@@ -31,13 +30,13 @@ func shop() *Facts {
 	f := NewFacts()
 	f.Now, f.Defaults, f.HasOwner = now, attendance.DefaultSettings("Pacific/Auckland"), true
 	for _, id := range []string{"mia", "ben"} {
-		f.People[id] = StoredPerson{Person: people.Person{ID: id, Name: id, Periods: employment.Periods{{}}}}
+		f.People[id] = StoredPerson{ID: id, Name: id, Periods: employment.Periods{{}}}
 	}
 	return f
 }
 
 func absence(employee, id string, date attendance.Date) roster.Absence {
-	return roster.Absence{Employee: employee, ID: id, Absence: attendance.Absence{Date: date, Kind: "leave", Part: attendance.Full}}
+	return roster.Absence{Employee: employee, ID: id, Date: date, Kind: "leave", Part: attendance.Full}
 }
 
 func TestAChangeWithoutAnActorIsRefused(t *testing.T) {
@@ -60,13 +59,13 @@ func TestLimitsRefuseOnlyGrowth(t *testing.T) {
 			return Employees{{ID: []string{"ben", "eve"}[min(n, 1)], Name: "New"}}
 		}},
 		"holidays": {maxHolidays, func(f *Facts, n attendance.Date) { f.Holidays[DayKey{Date: n}] = attendance.Holiday{} }, func(n attendance.Date) Change {
-			return Holidays{{Holiday: attendance.Holiday{Date: n, Name: "New"}}}
+			return Holidays{{Date: n, Name: "New"}}
 		}},
 		"versions": {maxSettings, func(f *Facts, n attendance.Date) { f.Settings[n] = f.Defaults }, func(n attendance.Date) Change {
 			return Settings{{EffectiveFrom: n, Zone: "UTC"}}
 		}},
 		"assignments": {maxAssignments, func(f *Facts, n attendance.Date) { f.Assignments[DayKey{"ben", n, ""}] = "old" }, func(n attendance.Date) Change {
-			return Assignments{{Employee: "ben", Assignment: attendance.Assignment{From: n}}}
+			return Assignments{{Employee: "ben", From: n}}
 		}},
 		"holders": {maxHoldings, func(f *Facts, n attendance.Date) { f.Badges[BadgeKey{"7", n.Time()}] = Holding{} }, func(n attendance.Date) Change {
 			return Badges{{Badge: "7", Employee: "ben", From: n.Time()}}
@@ -154,7 +153,7 @@ func TestASecondDeviceDoesNotChangeItsSponsorsPay(t *testing.T) {
 func TestOnlySicknessReplacesLeaveWhenItIsRepeated(t *testing.T) {
 	for kind, requests := range map[string]int{"vacation": 0, leave.Sick: 1} {
 		f, line := shop(), absence("ben", "", today)
-		r := leave.Request{Input: leave.Input{Employee: "ben", Kind: "leave", From: today, To: today}, State: leave.Approved}
+		r := leave.Request{Employee: "ben", Kind: "leave", From: today, To: today, State: leave.Approved}
 		f.Leave[LeaveKey{Employee: "ben"}], f.Absences[DayKey{"ben", today, r.AbsenceID()}] = r, line.Absence
 		line.Kind = kind
 		f.Absences[DayKey{"ben", today, ""}] = line.Absence

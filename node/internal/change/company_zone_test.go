@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,7 +27,7 @@ func TestChangingACompanysZone(t *testing.T) {
 		f := shop()
 		f.Company = c.stored
 		f.Company.Zone = "UTC"
-		plan, code := tryRequest(&Request{By: c.by, Change: roster.Change{Rebuild: c.rebuild}}, f, CompanyZone(c.zone))
+		plan, code := tryRequest(&Request{By: c.by, Rebuild: c.rebuild}, f, CompanyZone(c.zone))
 		if code != c.want || (code == "" && ((len(plan.Refold) > 0) != c.refolds || (len(plan.Audit) > 0) != (c.zone != "UTC"))) {
 			t.Errorf("%s: got %+v, %q; want %q, and a fold of all dates: %t", name, plan, code, c.want, c.refolds)
 		}

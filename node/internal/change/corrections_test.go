@@ -57,9 +57,9 @@ func idOf(n int) attendance.ID {
 var firstID, secondID, thirdID = idOf(1), idOf(2), idOf(3)
 
 func forgottenOut(employee string, state attendance.Decision) correction.Entry {
-	return correction.Entry{Employee: employee, Correction: attendance.Correction{
-		ID: firstID, Op: attendance.OpAdd, Kind: punch.Out, At: now.AddDate(0, 0, -2), WorkDate: today - 2, Reason: "forgot", Author: "x", Decision: state,
-	}}
+	return correction.Entry{
+		Employee: employee, ID: firstID, Op: attendance.OpAdd, Kind: punch.Out, At: now.AddDate(0, 0, -2), WorkDate: today - 2, Reason: "forgot", Author: "x", Decision: state,
+	}
 }
 
 func TestWhoseCorrectionCountsAtOnce(t *testing.T) {
@@ -186,9 +186,9 @@ func TestOnlyRequestsCountTowardsTheLimitOfWaitingOnes(t *testing.T) {
 
 func TestAVoidFoldsTheDatesOfWhatItCancelsAndRevives(t *testing.T) {
 	void := func(id, target attendance.ID, date attendance.Date) correction.Entry {
-		return correction.Entry{Employee: "ben", Correction: attendance.Correction{
-			ID: id, Op: attendance.OpVoid, Target: target, WorkDate: date, Reason: "wrong", Author: "mia", Decision: attendance.Accepted,
-		}}
+		return correction.Entry{
+			Employee: "ben", ID: id, Op: attendance.OpVoid, Target: target, WorkDate: date, Reason: "wrong", Author: "mia", Decision: attendance.Accepted,
+		}
 	}
 	f := shopWithTeams(false)
 	f.Corrections[firstID] = void(firstID, thirdID, today-40) // callers choose the ids, so they can form a circle

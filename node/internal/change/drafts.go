@@ -154,16 +154,16 @@ func (d *decision) rotaChanged(key rota.Key, old, next *rota.Document) {
 	switch key.Kind {
 	case rota.LimitsKind:
 		c.Kind = "work_limits"
-		note(d, c, old, cmp.Or(next, &rota.Document{Limits: new(rota.Limits)}), func(e *rota.Document) any { return e.Limits })
+		d.note(c, old, cmp.Or(next, &rota.Document{Limits: new(rota.Limits)}), func(e *rota.Document) any { return e.Limits })
 	case rota.OfferKind, rota.ClaimKind:
 		c.Kind = "shift_" + string(key.Kind) + "s"
-		note(d, c, old, next, func(e *rota.Document) any { return object{"state": e.State, "shift": e.Shift} })
+		d.note(c, old, next, func(e *rota.Document) any { return object{"state": e.State, "shift": e.Shift} })
 	case rota.DraftKind:
 		if slices.ContainsFunc(d.plan.Shifts, func(s Delta[DayKey, *attendance.Shift]) bool { return s.Key == DayKey{key.Employee, key.Date, ""} }) {
 			return
 		}
 		c.Kind = "shift_drafts"
-		note(d, c, old, next, func(e *rota.Document) any {
+		d.note(c, old, next, func(e *rota.Document) any {
 			switch {
 			case e.Reset:
 				return object{"reset": true}

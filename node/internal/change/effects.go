@@ -2,12 +2,11 @@ package change
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/history"
@@ -23,7 +22,7 @@ import (
 type object = map[string]any
 
 // note adds an event to the history. show converts the old and the new record to the values that the history displays.
-func note[V any](d *decision, c history.Event, old, next *V, show func(*V) any) {
+func (d *decision) note[V any](c history.Event, old, next *V, show func(*V) any) {
 	if old != nil {
 		c.Old = show(old)
 	}
@@ -59,7 +58,7 @@ func (d *decision) personChanged(id string, old, next *StoredPerson) {
 	if old != nil && d.demotes(old, next) {
 		d.plan.Demoted = append(d.plan.Demoted, id)
 	}
-	note(d, history.Event{Employee: id, Kind: string(roster.Employees)}, old, next, func(p *StoredPerson) any {
+	d.note(history.Event{Employee: id, Kind: string(roster.Employees)}, old, next, func(p *StoredPerson) any {
 		shown := shownPerson{p.Name, p.Team, p.Zone, p.Email, p.Employment(d.zonesOf(*p)), "set", p.FlexitimeFrom, p.FlexitimeSeconds, p.Postings}
 		if p.PINHash == "" {
 			shown.PIN = ""
@@ -85,7 +84,7 @@ func (d *decision) badgeChanged(key BadgeKey, old, next *Holding) {
 	}
 	d.refold(key.Badge, from, to)
 	d.refold(h.Employee, from, to)
-	note(d, history.Event{Employee: h.Employee, Kind: string(roster.Badges), Key: key.Badge}, old, next, func(h *Holding) any {
+	d.note(history.Event{Employee: h.Employee, Kind: string(roster.Badges), Key: key.Badge}, old, next, func(h *Holding) any {
 		if h.To.IsZero() {
 			return object{"from": key.From}
 		}
@@ -101,7 +100,7 @@ func (d *decision) assignmentChanged() func(key DayKey, old, next *string) {
 		d.refold(key.Employee, key.Date-d.swapReach(), attendance.MaxDate)
 		c := history.Event{Employee: key.Employee, Kind: string(roster.Assignments), Key: key.Name, From: key.Date}
 		earlier := before(key)
-		note(d, c, cmp.Or(old, earlier), next, func(schedule *string) any { return object{"schedule": schedule} })
+		d.note(c, cmp.Or(old, earlier), next, func(schedule *string) any { return object{"schedule": schedule} })
 	}
 }
 
@@ -122,7 +121,7 @@ func (d *decision) shiftChanged(key DayKey, old, next **attendance.Shift) {
 	if rules, err := d.rules(); err == nil && old == nil {
 		old = &attendance.RosterOf(d.stored.timeline(key.Employee, key.Date, key.Date), rules)[0].Shift
 	}
-	note(d, history.Event{Employee: key.Employee, Kind: "shifts", From: key.Date, To: key.Date}, old, next, func(s **attendance.Shift) any {
+	d.note(history.Event{Employee: key.Employee, Kind: "shifts", From: key.Date, To: key.Date}, old, next, func(s **attendance.Shift) any {
 		if *s == nil {
 			return object{"off": true}
 		}
@@ -138,7 +137,7 @@ func (d *decision) absenceChanged(key DayKey, old, next *attendance.Absence) {
 		return // only Standard has changed, which the history shows as the days of the request
 	}
 	c := history.Event{Employee: key.Employee, Kind: string(roster.Absences), Key: strings.TrimSpace(key.Name), From: key.Date, To: key.Date}
-	note(d, c, old, next, func(a *attendance.Absence) any {
+	d.note(c, old, next, func(a *attendance.Absence) any {
 		if a.Minutes == 0 {
 			return object{"kind": a.Kind, "part": a.Part}
 		}
@@ -152,7 +151,7 @@ func (d *decision) leaveChanged(key LeaveKey, old, next *leave.Request) {
 		d.log("leave", fmt.Sprintf("%s %s %s", key.Employee, key.ID, next.State), nil)
 	}
 	c := history.Event{Employee: key.Employee, Kind: "leave_requests", Key: key.ID.String(), From: next.From, To: next.To}
-	note(d, c, old, next, func(r *leave.Request) any { return object{"state": r.State, "days": r.Days, "kind": r.Kind} })
+	d.note(c, old, next, func(r *leave.Request) any { return object{"state": r.State, "days": r.Days, "kind": r.Kind} })
 }
 
 func (d *decision) holidayChanged(key DayKey, old, next *attendance.Holiday) {
@@ -163,7 +162,7 @@ func (d *decision) holidayChanged(key DayKey, old, next *attendance.Holiday) {
 	}
 	d.refold("", key.Date-ShiftReach-d.swapReach(), last+d.swapReach())
 	c := history.Event{Kind: string(roster.Holidays), Key: key.Name, From: key.Date, To: key.Date}
-	note(d, c, old, next, func(h *attendance.Holiday) any { return object{"name": h.Name, "part": h.Part} })
+	d.note(c, old, next, func(h *attendance.Holiday) any { return object{"name": h.Name, "part": h.Part} })
 }
 
 // swapReach returns how many days further a change of a pattern or of the calendar reaches, because the pay of a swapped rest
@@ -181,13 +180,13 @@ func (d *decision) scheduleChanged() func(key DayKey, old, next *attendance.Sche
 	return func(key DayKey, old, next *attendance.Schedule) {
 		d.refold("", key.Date-d.swapReach(), attendance.MaxDate)
 		earlier := before(key)
-		note(d, history.Event{Kind: string(roster.Schedules), Key: key.Name, From: key.Date}, cmp.Or(old, earlier), next, whole)
+		d.note(history.Event{Kind: string(roster.Schedules), Key: key.Name, From: key.Date}, cmp.Or(old, earlier), next, whole)
 	}
 }
 
 func (d *decision) settingsChanged(from attendance.Date, _, next *attendance.Settings) {
 	d.refold("", from, attendance.MaxDate)
-	note(d, history.Event{Kind: string(roster.Settings), From: from}, d.stored.settingsOn(from), next, whole)
+	d.note(history.Event{Kind: string(roster.Settings), From: from}, d.stored.settingsOn(from), next, whole)
 }
 
 // documentChanged logs a changed document. For a profile or allowances, the history's old value is what was in effect,

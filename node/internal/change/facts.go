@@ -2,12 +2,11 @@ package change
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"maps"
 	"reflect"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"

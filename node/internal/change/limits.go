@@ -1,10 +1,9 @@
 package change
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -7,7 +7,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -40,7 +39,7 @@ func newCompany(t *testing.T, p place) *company {
 	c.facts.Defaults = attendance.DefaultSettings(p.zone)
 	c.given(Schedules{c.schedule("early", 2), c.schedule("long", 3)})
 	for id := range c.facts.People {
-		c.given(Assignments{{Employee: id, Assignment: attendance.Assignment{From: c.today - 70, Schedule: "early"}}})
+		c.given(Assignments{{Employee: id, From: c.today - 70, Schedule: "early"}})
 	}
 	return c
 }
@@ -92,7 +91,7 @@ func store[K comparable, V any](records map[K]V, deltas []Delta[K, V]) {
 
 // decide returns the plan of a change that may reach old days. The error includes the refusals of single entries.
 func (c *company) decide(by access.Actor, change Change) (*Plan, error) {
-	request := &Request{By: by, Change: roster.Change{Today: c.today, Rebuild: true}}
+	request := &Request{By: by, Today: c.today, Rebuild: true}
 	if _, err := request.Needs(change); err != nil {
 		return nil, err
 	}

@@ -69,7 +69,7 @@ var changesOfHerPay = []ownPayCase{
 	}},
 	{name: "a past pattern", given: leaveOn(-3), change: func(c *company) Change { return miasPattern("long", c.today-5) }},
 	{name: "a past pattern from a file", given: leaveOn(-3), change: func(c *company) Change {
-		return Assignments{{Employee: "mia", Assignment: attendance.Assignment{From: c.today - 5, Schedule: "long"}}}
+		return Assignments{{Employee: "mia", From: c.today - 5, Schedule: "long"}}
 	}},
 	{name: "a pattern over today's leave", given: leaveOn(0), change: func(c *company) Change { return miasPattern("long", c.today) }},
 	{name: "a pattern over later leave", given: leaveOn(20), change: func(c *company) Change { return miasPattern("long", c.today+10) }},
@@ -91,7 +91,7 @@ var changesOfHerPay = []ownPayCase{
 		leaveOn(-3)(c)
 	}, change: func(c *company) Change { return Schedules{c.schedule("long", 4)} }},
 	{name: "a future pattern from a file", change: func(c *company) Change {
-		return Assignments{{Employee: "mia", Assignment: attendance.Assignment{From: c.today + 10, Schedule: "long"}}}
+		return Assignments{{Employee: "mia", From: c.today + 10, Schedule: "long"}}
 	}},
 	{name: "a pattern that only she will have", given: func(c *company) { c.given(miasPattern("long", c.today+20)) }, change: func(c *company) Change {
 		return Schedules{c.schedule("long", 4)}
@@ -102,7 +102,7 @@ var changesOfHerPay = []ownPayCase{
 		c.given(Schedules{long})
 		c.given(miasPattern("long", c.today-5))
 	}, change: func(c *company) Change {
-		return Holidays{{Holiday: attendance.Holiday{Calendar: "hers", Date: c.today - 3, Name: "Feast", Part: attendance.Full}}}
+		return Holidays{{Calendar: "hers", Date: c.today - 3, Name: "Feast", Part: attendance.Full}}
 	}},
 	{name: "a colleague's badge", given: func(c *company) { c.given(Badges{{Badge: "55", Employee: "ben"}}) }, change: func(*company) Change {
 		return Handover{Badge: "55", Employee: "mia", Transfer: true}
@@ -118,8 +118,10 @@ var changesOfHerPay = []ownPayCase{
 		return allowance("mia", 99)
 	}},
 	{name: "a manual entry", given: func(c *company) { c.given(allowance("", 20)) }, change: func(c *company) Change {
-		entry := ledger.Entry{ID: attendance.ID(punch.IDAt(now)), Type: ledger.Manual, Date: c.today, Kind: "leave", Reason: "Anniversary"}
-		entry.Days = new(5.0)
+		entry := ledger.Entry{
+			ID: attendance.ID(punch.IDAt(now)), Type: ledger.Manual, Date: c.today, Kind: "leave", Reason: "Anniversary",
+			Days: new(5.0),
+		}
 		return BalanceEntry{Employee: "mia", Entry: entry}
 	}},
 	{name: "a flexitime balance", change: func(c *company) Change {

@@ -110,7 +110,7 @@ func (c BalanceEntry) checkFlexitimePayout(d *decision) error {
 		return nil
 	}
 	if d.stored.Balance == nil {
-		return &NeedsBalance{Span: fold.Span{Employee: c.Employee}, Today: d.today, Flexitime: true}
+		return &NeedsBalance{Employee: c.Employee, Today: d.today, Flexitime: true}
 	}
 	available := d.stored.Balance.Flexitime.Available
 	if available == nil {
@@ -129,7 +129,7 @@ func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (ye
 		policies.Today = d.today
 		policies.KeptFrom = d.stored.KeptFrom
 		from, to, worked := policies.PayoutReach(payout.Date)
-		return 0, &NeedsBalance{Span: fold.Span{Employee: c.Employee, From: from, To: to}, Today: d.today, Worked: worked}
+		return 0, &NeedsBalance{Employee: c.Employee, From: from, To: to, Today: d.today, Worked: worked}
 	}
 	account := d.stored.Balance.Leave
 	if payout.Year == 0 {
@@ -225,5 +225,5 @@ func (d *decision) checkInLieu(old, next map[string]attendance.Date) error {
 
 func (d *decision) entryChanged(key EntryKey, old, next *ledger.Entry) {
 	date := cmp.Or(next, old).Date
-	note(d, history.Event{Employee: key.Employee, Kind: "balance_entries", Key: key.ID.String(), From: date, To: date}, old, next, whole)
+	d.note(history.Event{Employee: key.Employee, Kind: "balance_entries", Key: key.ID.String(), From: date, To: date}, old, next, whole)
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -49,7 +48,7 @@ func TestAPeriodWaitsForItsLastNightAndItsFolds(t *testing.T) {
 			f.Defaults = attendance.DefaultSettings("Europe/Berlin")
 			f.Unsettled = c.unsettled
 			february := Period{
-				Period: payperiod.Period{Name: "2026-02", From: last - 27, To: last, Closed: true}, At: f.Now,
+				Name: "2026-02", From: last - 27, To: last, Closed: true, At: f.Now,
 				Settled: fold.Settled{Done: true}, Sources: []board.Source{{Name: "gate", LastContact: c.heard}},
 			}
 			plan, err := Decide(&Request{By: asPayroll}, f, february)

@@ -6,13 +6,12 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
 func lastWeek(closed bool) Period {
-	return Period{Period: payperiod.Period{Name: "week", From: today - 14, To: today - 8, Closed: closed}, Settled: fold.Settled{Done: true}, At: now}
+	return Period{Name: "week", From: today - 14, To: today - 8, Closed: closed, Settled: fold.Settled{Done: true}, At: now}
 }
 
 func TestWhatAClosingWaitsFor(t *testing.T) {

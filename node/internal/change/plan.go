@@ -1,10 +1,9 @@
 package change
 
 import (
+	"encoding/json/jsontext"
 	"fmt"
 	"reflect"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -126,14 +125,14 @@ func (d *decision) derive() {
 	p := &d.plan
 	old := &d.stored.Records
 	next := &d.next
-	p.People = counted(d, roster.Employees, diff(old.People, next.People, d.personChanged))
-	p.Badges = counted(d, roster.Badges, diff(old.Badges, next.Badges, d.badgeChanged))
-	p.Assignments = counted(d, roster.Assignments, diff(old.Assignments, next.Assignments, d.assignmentChanged()))
-	p.Shifts = counted(d, "shifts", diff(old.Shifts, next.Shifts, d.shiftChanged))
-	p.Absences = counted(d, roster.Absences, diff(old.Absences, next.Absences, d.absenceChanged))
-	p.Holidays = counted(d, roster.Holidays, diff(old.Holidays, next.Holidays, d.holidayChanged))
-	p.Schedules = counted(d, roster.Schedules, diff(old.Schedules, next.Schedules, d.scheduleChanged()))
-	p.Settings = counted(d, roster.Settings, diff(old.Settings, next.Settings, d.settingsChanged))
+	p.People = d.counted(roster.Employees, diff(old.People, next.People, d.personChanged))
+	p.Badges = d.counted(roster.Badges, diff(old.Badges, next.Badges, d.badgeChanged))
+	p.Assignments = d.counted(roster.Assignments, diff(old.Assignments, next.Assignments, d.assignmentChanged()))
+	p.Shifts = d.counted("shifts", diff(old.Shifts, next.Shifts, d.shiftChanged))
+	p.Absences = d.counted(roster.Absences, diff(old.Absences, next.Absences, d.absenceChanged))
+	p.Holidays = d.counted(roster.Holidays, diff(old.Holidays, next.Holidays, d.holidayChanged))
+	p.Schedules = d.counted(roster.Schedules, diff(old.Schedules, next.Schedules, d.scheduleChanged()))
+	p.Settings = d.counted(roster.Settings, diff(old.Settings, next.Settings, d.settingsChanged))
 	p.Leave = diff(old.Leave, next.Leave, d.leaveChanged)
 	p.Entries = diff(old.Entries, next.Entries, d.entryChanged)
 	p.Rota = diff(old.Rota, next.Rota, d.rotaChanged)
@@ -172,7 +171,7 @@ func diff[K comparable, V any](old, next map[K]V, changed func(key K, old, next 
 }
 
 // counted logs how many records of a kind are created and changed, and returns list as it is.
-func counted[K, V any](d *decision, kind roster.Kind, list []Delta[K, V]) []Delta[K, V] {
+func (d *decision) counted[K, V any](kind roster.Kind, list []Delta[K, V]) []Delta[K, V] {
 	created := 0
 	for _, c := range list {
 		if c.Old == nil {

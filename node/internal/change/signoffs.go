@@ -118,5 +118,5 @@ func (w SignOffWithdrawal) decide(d *decision) error {
 
 func (d *decision) signOffChanged(key SignOffKey, old, next *payroll.SignOff) {
 	event := history.Event{Employee: key.Employee, Kind: "sign_offs", From: key.From, To: key.To}
-	note(d, event, old, next, func(s *payroll.SignOff) any { return object{"total_seconds": s.Total} })
+	d.note(event, old, next, func(s *payroll.SignOff) any { return object{"total_seconds": s.Total} })
 }

@@ -8,7 +8,7 @@ import (
 
 func mustExport(t *testing.T, store ExportStore, what, format string) string {
 	t.Helper()
-	e := &Export{ExportQuery: ExportQuery{What: what, Format: format}, store: store}
+	e := &Export{What: what, Format: format, store: store}
 	e.atHome = func(_ context.Context, _ string, do func(string) error) error { return do("eu-west") }
 	var out strings.Builder
 	if err := e.Write(t.Context(), &out, func() error { return nil }); err != nil {

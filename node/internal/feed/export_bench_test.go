@@ -34,7 +34,7 @@ func BenchmarkExportPunches(b *testing.B) {
 	}
 	for _, format := range []string{"csv", "jsonl"} {
 		b.Run(format, func(b *testing.B) {
-			e := &Export{ExportQuery: ExportQuery{What: "punches", Format: format}, store: &pages{rows: rows, left: b.N}}
+			e := &Export{What: "punches", Format: format, store: &pages{rows: rows, left: b.N}}
 			e.atHome = func(_ context.Context, _ string, do func(string) error) error { return do("eu-west") }
 			b.ReportAllocs()
 			if err := e.Write(b.Context(), io.Discard, func() error { return nil }); err != nil {

@@ -40,8 +40,10 @@ func (e *Export) payouts() (map[string]wirePayouts, error) {
 // onlyPayouts writes the totals of people who have payouts but no day in the export, such as leavers.
 func (e *Export) onlyPayouts(w *rowWriter, payouts map[string]wirePayouts) error {
 	for _, employee := range slices.Sorted(maps.Keys(payouts)) {
-		total := wireTotal{Employee: employee, wirePayouts: payouts[employee]}
-		total.CompleteUntil = e.Complete.Dates[e.To]
+		total := wireTotal{
+			Employee: employee, wirePayouts: payouts[employee],
+			CompleteUntil: e.Complete.Dates[e.To],
+		}
 		if err := w.total(&total); err != nil {
 			return err
 		}

@@ -90,7 +90,7 @@ func (*memory) DisableWebhook(context.Context, *Webhook) error { return nil }
 func (m *memory) OperatorsWebhooks(context.Context, string, []string) ([]WebhookState, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	w := WebhookState{Webhook: Webhook{Company: "acme", Name: "pay", URL: m.url, Secret: "s", NextSeq: m.next}, Waiting: len(m.deliveries)}
+	w := WebhookState{Company: "acme", Name: "pay", URL: m.url, Secret: "s", NextSeq: m.next, Waiting: len(m.deliveries)}
 	if m.next <= int64(len(m.changes)) {
 		w.Oldest = time.Now()
 	}

@@ -1,11 +1,10 @@
 package feed
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // GapKind is the kind of every change that ends a gap. A restore uses it too, because a consumer may pass a gap

@@ -19,7 +19,7 @@ func TestTheCheckNamesAChangeOfEveryTotal(t *testing.T) {
 		reflect.ValueOf(&after.Totals).Elem().FieldByIndex(field.Index).SetInt(1800)
 		sheet := Sheet{Days: map[DayKey]Stored{key: {Document: encode(&before)}}}
 		outcome := Outcome{Days: []NewDay{{Day: after, Document: encode(&after)}}}
-		sheet.adjust(&outcome, &Row{Timeline: attendance.Timeline{Employee: key.Employee}}, after, time.Now())
+		sheet.adjust(&outcome, &Row{Employee: key.Employee}, after, time.Now())
 		list := sheet.differences(&outcome)
 		if len(list) != 2 || !strings.Contains(list[0].What, "; ") || !strings.Contains(list[1].What, "; ") {
 			t.Errorf("a change of %s in an open and in a closed day is described as %q", field.Name, list)

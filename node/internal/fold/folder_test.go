@@ -47,9 +47,9 @@ func TestACorrectionIsFoldedWithinSeconds(t *testing.T) {
 		n := startNode(t, m, nil)
 		defer n.close()
 		m.commit(other, "anna", punch.In, time.Now().Add(-time.Hour))
-		e := correction.Entry{Employee: "anna", Correction: attendance.Correction{
-			ID: attendance.ID(punch.NewID()), Op: attendance.OpAdd, Kind: punch.Out, At: time.Now(), WorkDate: dateNow(), Decision: attendance.Requested, MadeAt: time.Now(),
-		}}
+		e := correction.Entry{
+			Employee: "anna", ID: attendance.ID(punch.NewID()), Op: attendance.OpAdd, Kind: punch.Out, At: time.Now(), WorkDate: dateNow(), Decision: attendance.Requested, MadeAt: time.Now(),
+		}
 		n.Corrected("eu-west", other, &e)
 		time.Sleep(time.Minute)
 		if m.folds.Load() != 0 {

@@ -154,8 +154,10 @@ func (w *world) punch() {
 	name, at := w.employee(), w.instant("at")
 	kind := rapid.SampledFrom([]punch.Kind{punch.In, punch.Out, punch.BreakStart, punch.BreakEnd}).Draw(w.t, "kind")
 	e := w.m.employee("acme", name)
-	p := punch.Punch{Request: punch.Request{Company: "acme", Employee: name, ID: punch.ID(w.id()), Kind: kind, At: at}}
-	p.HomeRegion = "eu-west"
+	p := punch.Punch{
+		Company: "acme", Employee: name, ID: punch.ID(w.id()), Kind: kind, At: at,
+		HomeRegion: "eu-west",
+	}
 	r := p.Receipt(w.now)
 	e.punches, e.recorded = append(e.punches, attendance.PunchOf(&r, "gate")), w.now
 	w.known = append(w.known, attendance.ID(p.ID))

@@ -36,7 +36,7 @@ func (m *modelStore) LookWithPending(ctx context.Context, home string, work Work
 	var pending []checked.Doubt
 	for _, p := range rows {
 		if p.Employee == "" || slices.ContainsFunc(work.Spans, func(span Span) bool { return span.Employee == p.Employee }) {
-			pending = append(pending, checked.Doubt{Employee: p.Employee, Dates: checked.Dates{From: p.From, To: p.To}})
+			pending = append(pending, checked.Doubt{Employee: p.Employee, From: p.From, To: p.To})
 		}
 	}
 	sheet, err := m.Look(ctx, region.Name(home), work, func(string) string { return "" })
@@ -133,7 +133,7 @@ func TestASettlementChecksTheWeekOfThePresentRules(t *testing.T) {
 		c.rules.Settings = []attendance.Settings{attendance.DefaultSettings("UTC")}
 		change(c)
 		m.commit("acme", "anna", punch.In, (monday - 6).Time().Add(9*time.Hour))
-		s := settling{Settlement: Settlement{Company: "acme", From: monday, To: monday}, store: m, clock: (monday + 30).Time, rules: cached}
+		s := settling{Company: "acme", From: monday, To: monday, store: m, clock: (monday + 30).Time, rules: cached}
 		if spans, err := s.outdated(t.Context(), []string{"anna"}); err != nil || (len(spans) > 0) == (name == "nothing") {
 			t.Errorf("after %s, Monday's settlement finds %v (%v) for last Tuesday's punch", name, spans, err)
 		}

@@ -91,8 +91,10 @@ func (m *modelStore) commit(company, employee string, kind punch.Kind, at time.T
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	e := m.employee(company, employee)
-	p := punch.Punch{Request: punch.Request{Company: company, Employee: employee, ID: punch.NewID(), Kind: kind, At: at}}
-	p.HomeRegion = "eu-west"
+	p := punch.Punch{
+		Company: company, Employee: employee, ID: punch.NewID(), Kind: kind, At: at,
+		HomeRegion: "eu-west",
+	}
 	r := p.Receipt(time.Now())
 	e.punches, e.recorded = append(e.punches, attendance.PunchOf(&r, "gate")), r.RecordedAt
 	return punch.Item{Ctx: context.Background(), Punch: p}, punch.Outcome{Receipt: r}
@@ -110,10 +112,11 @@ func (m *modelStore) sheet(w Work, known RulesVersions) Sheet {
 	}
 	for _, span := range w.Spans {
 		e := cmp.Or(c.employees[span.Employee], new(modelEmployee))
-		s.Rows = append(s.Rows, Row{Fill: w.Fill, NewestPunch: e.recorded, Timeline: attendance.Timeline{
+		s.Rows = append(s.Rows, Row{
+			Fill: w.Fill, NewestPunch: e.recorded,
 			Company: w.Company, Employee: span.Employee, Rostered: e.known, From: span.From, To: span.To, Punches: c.punchesOf(span.Employee),
 			Corrections: slices.Concat(e.corrections, c.shared), Assignments: e.assignments, Sources: c.sources,
-		}})
+		})
 	}
 	return s
 }

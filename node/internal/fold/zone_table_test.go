@@ -33,7 +33,7 @@ func TestAnOlderZoneTableLeavesAClosedRunAlone(t *testing.T) {
 		day.Inputs.ZoneVersion = "2099a"
 		sheet := &Sheet{
 			Rows: []Row{{Timeline: timeline}}, Periods: []payperiod.Period{{Name: "december", From: date - 13, To: date + 17, Closed: true}},
-			Days: map[DayKey]Stored{{"ana", date}: {Document: encode(&day), Inputs: day.Inputs}}, purpose: purpose{exact: true},
+			Days: map[DayKey]Stored{{"ana", date}: {Document: encode(&day), Inputs: day.Inputs}}, exact: true,
 		}
 
 		out, err := derive(sheet, older, now)

@@ -37,7 +37,7 @@ func TestRecordsAreBoundedAndLoseNothing(t *testing.T) {
 
 func TestAuthorsAreThoseOfTheLatestChange(t *testing.T) {
 	entry := func(actor, kind string, d Difference) AuditEntry {
-		return AuditEntry{Origin: Origin{Actor: actor}, Record: Record{Kind: kind, Changes: []Difference{d}}}
+		return AuditEntry{Actor: actor, Kind: kind, Changes: []Difference{d}}
 	}
 	sick, early := Values{"kind": []byte(`"sick"`)}, Values{"schedule": []byte(`"early"`)}
 	entries := []AuditEntry{

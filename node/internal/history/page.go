@@ -8,8 +8,7 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"github.com/punchclock/punchclock/node/punch"
 )

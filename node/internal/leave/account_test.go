@@ -50,7 +50,7 @@ func TestOnlyWorkingDaysCount(t *testing.T) {
 		{"", 5, 5, attendance.Full, 0, 1},
 		{"", 0, 0, attendance.SomeMinutes, 120, 0.25},
 	} {
-		r := Request{Input: Input{Kind: "leave", From: monday + c.from, To: monday + c.to, Part: c.part, Minutes: c.minutes}}
+		r := Request{Kind: "leave", From: monday + c.from, To: monday + c.to, Part: c.part, Minutes: c.minutes}
 		a := christmas(t, c.schedule)
 		if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); err != nil || r.Days != c.want {
 			t.Errorf("%+v: got %v days, %v", c, r.Days, err)
@@ -63,7 +63,7 @@ func TestTheRotaDecidesTheWeeksThatItCovers(t *testing.T) {
 	for _, weekend := range []attendance.Date{monday + 5, monday + 6} {
 		a.Calendar.line.Shifts = append(a.Calendar.line.Shifts, attendance.DatedShift{Date: weekend, Shift: &attendance.Shift{Start: 480, End: 960}})
 	}
-	r := Request{Input: Input{Kind: "leave", From: monday, To: monday + 10, Part: attendance.Full}}
+	r := Request{Kind: "leave", From: monday, To: monday + 10, Part: attendance.Full}
 	if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); err != nil || r.Days != 6 {
 		t.Errorf("got %v days, %v; want two shifts and the four weekdays of the unplanned week", r.Days, err)
 	}
@@ -81,7 +81,7 @@ func TestOverlappingImportsCountOnce(t *testing.T) {
 func TestPendingRequestsAreLimited(t *testing.T) {
 	a := christmas(t, "nights")
 	for i := range attendance.Date(MaxPending + 1) {
-		r := Request{Input: Input{Kind: "leave", From: monday + i, To: monday + i, Part: attendance.Full}, State: Pending}
+		r := Request{Kind: "leave", From: monday + i, To: monday + i, Part: attendance.Full, State: Pending}
 		if err := a.Admit(&r, a.Calendar.Absences(&r.Input)); (punch.CodeOf(err) == punch.Conflict) != (i == MaxPending) {
 			t.Fatalf("request %d: %v", int(i)+1, err)
 		}

@@ -109,7 +109,7 @@ func (r *Rule) validate() error {
 // as a Rule whose FromYear is zero.
 func (p Policy) rule(kind string, years YearStart, date attendance.Date) (found Rule) {
 	if i := p.index(kind); i >= 0 {
-		found = Rule{Kind: kind, Quantity: ledger.Quantity{Days: p.Allowances[i].Days}}
+		found = Rule{Kind: kind, Days: p.Allowances[i].Days}
 	}
 	var latest attendance.Date
 	for _, r := range p.Rules {

@@ -2,11 +2,10 @@ package leave
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"fmt"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 )

@@ -3,13 +3,12 @@ package notify
 import (
 	"bytes"
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
@@ -118,7 +117,7 @@ func (p *instantPass) hand(ctx context.Context, host string, send func(context.C
 func hostOf(address string) string { return webhooks.Target{URL: address}.Host() }
 
 func (p *instantPass) push(ctx context.Context, employee string, device *Device, n *Notice, signer *webpush.Signer) error {
-	l := languageOf(&Contact{Preference: Preference{Language: device.Language}}, "")
+	l := languageOf(&Contact{Language: device.Language}, "")
 	about := n.Kind.screen()
 	content := payload{Text: l.say(about.text), Tag: p.company + " " + about.tag, Path: about.path}
 	m := webpush.Message{Topic: content.Tag + " " + employee, TTL: eventTTL}

@@ -2,6 +2,7 @@ package notify
 
 import (
 	"context"
+	"encoding/json/v2"
 	"flag"
 	"fmt"
 	"log/slog"
@@ -16,7 +17,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"go.opentelemetry.io/otel/metric/noop"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -84,7 +84,7 @@ func (m *morning) Audience(_ context.Context, _, _ string, _, now time.Time) (Au
 	a := Audience{Choices: make(map[string]Choice), Sent: maps.Clone(m.sent)}
 	for id, w := range m.workers {
 		keys := webpush.Keys{P256DH: "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4", Auth: "BTBZMqHH6r4Tts7J_aSIgg"}
-		a.Choices[id] = Choice{Devices: []Device{{Subscription: webpush.Subscription{Endpoint: "https://" + w.host + "/" + id, Keys: keys}}}}
+		a.Choices[id] = Choice{Devices: []Device{{Endpoint: "https://" + w.host + "/" + id, Keys: keys}}}
 		a.Days = append(a.Days, m.fold(w, now.Add(-storedLag))...)
 	}
 	return a, nil

@@ -57,7 +57,7 @@ func (p *pass) reserveCode(ctx context.Context, to *Contact) error {
 // deliverCode mails a sign-in code ahead of the messages of passes, because someone is waiting for it.
 // The message names no company, since one address may belong to several.
 func (s *Sender) deliverCode(ctx context.Context, to, language, code string) error {
-	l := languageOf(&Contact{Preference: Preference{Language: language}}, "")
+	l := languageOf(&Contact{Language: language}, "")
 	m := Message{To: to, Subject: l.say(string(signInCode)), Body: fmt.Sprintf(l.say("code"), code)}
 	if err := s.rate.Wait(ctx); err != nil {
 		return fmt.Errorf("--mail-rate: %w", err)

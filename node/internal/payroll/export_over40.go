@@ -1,11 +1,10 @@
 package payroll
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
@@ -89,7 +88,7 @@ func (o *overForty) readWeek(employee string, first attendance.Date) ([]credit, 
 	for o.run.weekOf(last) != first {
 		last--
 	}
-	people, _, err := o.run.Read(board.Span{Scope: board.Scope{Employee: employee}, From: first, To: last, Limit: 1})
+	people, _, err := o.run.Read(board.Span{Employee: employee, From: first, To: last, Limit: 1})
 	if err != nil || len(people) == 0 {
 		return nil, err
 	}

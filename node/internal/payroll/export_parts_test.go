@@ -20,7 +20,7 @@ import (
 func twoSites() *Export {
 	r := runOf(1, func(p *board.Person) {
 		p.Name = "de la Cruz, Ana"
-		p.Days = []board.StoredDay{{Day: attendance.Day{
+		p.Days = []board.StoredDay{{
 			Date: march, Totals: attendance.Totals{Worked: 2 * summary.Unit, OvertimeDailyRounded: summary.Unit, Holiday: 2 * summary.Unit},
 			Marks:         []attendance.Mark{attendance.MarkOffSite, attendance.MarkUnknownJob},
 			OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: summary.Unit}},
@@ -30,7 +30,7 @@ func twoSites() *Export {
 				{Site: "la", Job: "bar", RoundedSeconds: 1200},
 				{Site: "la", Job: "bar", Overtime: true, Multiplier: 1.5, RoundedSeconds: summary.Unit},
 			},
-		}}}
+		}}
 		p.Adjustments = []board.Adjustment{{Document: []byte(`{"booked_on":"2026-03-01","shares":[
 			{"site":"ny","job":"bar","rounded_seconds":-1800},{"site":"ny","job":"gone","rounded_seconds":1800}]}`)}}
 	})

@@ -43,11 +43,11 @@ func runOf(n int, fill func(*board.Person)) *Export {
 // mixed has a rounded day with overtime and sickness, an adjustment that March pays, and one that April pays.
 func mixed(p *board.Person) {
 	p.Name = "a,=1"
-	p.Days = []board.StoredDay{{Day: attendance.Day{
+	p.Days = []board.StoredDay{{
 		Date: march, Totals: attendance.Totals{Worked: 9*summary.Unit + 120, OvertimeDailyRounded: summary.Unit}, Rounding: &attendance.Rounding{Minutes: 15},
 		OvertimeRates: []attendance.OvertimeRate{{Multiplier: 1.5, RoundedSeconds: summary.Unit}},
 		AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 4 * summary.Unit, Days: 0.5}},
-	}}}
+	}}
 	p.Adjustments = []board.Adjustment{
 		{Document: []byte(`{"booked_on":"2026-03-01","worked_rounded_seconds":-1800,"totals":{"overtime_weekly_rounded_seconds":-1800}}`)},
 		{Document: []byte(`{"booked_on":"2026-04-01","worked_rounded_seconds":7200}`)},
@@ -108,7 +108,7 @@ func TestCSV(t *testing.T) {
 func TestALayoutLeavesOutPeopleWithoutHours(t *testing.T) {
 	r := runOf(5, func(p *board.Person) {
 		totals := map[string]attendance.Totals{"1": {Worked: summary.Unit}, "2": {Target: summary.Unit}, "3": {Holiday: summary.Unit}, "4": {Worked: 10}}
-		p.Days = []board.StoredDay{{Day: attendance.Day{Date: march, Totals: totals[p.Employee]}}}
+		p.Days = []board.StoredDay{{Date: march, Totals: totals[p.Employee]}}
 		if p.Employee == "5" {
 			p.Adjustments = []board.Adjustment{{Document: []byte(`{"booked_on":"2026-03-01","worked_rounded_seconds":-1800}`)}}
 		}
@@ -250,7 +250,7 @@ func BenchmarkWorkbook(b *testing.B) {
 func TestClosedDaysCannotChange(t *testing.T) {
 	r := runOf(1, func(p *board.Person) {
 		p.Days = []board.StoredDay{
-			{Day: attendance.Day{Date: march + 6, Status: attendance.NotKnownYet}}, {Day: attendance.Day{Date: march + 7, Provisional: true}},
+			{Date: march + 6, Status: attendance.NotKnownYet}, {Date: march + 7, Provisional: true},
 		}
 	})
 	for _, closed := range []bool{false, true} {

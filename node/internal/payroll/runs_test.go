@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/fold"
 )
 
 func in2024(month time.Month, day int) attendance.Date {
@@ -31,7 +30,7 @@ func TestRhythms(t *testing.T) {
 		{settings.Weekly, nil, attendance.MinDate, "1970-01-01 1970-01-04 open"},
 		{settings.Fortnightly, new(in2024(3, 1)), in2024(2, 15), "2024-02-02 2024-02-15 running"},
 	} {
-		calendar := Calendar{PayPeriod: settings.PayPeriod{Rhythm: c.rhythm, Anchor: c.anchor}, WeekStart: time.Monday, Today: in2024(2, 15)}
+		calendar := Calendar{Rhythm: c.rhythm, Anchor: c.anchor, WeekStart: time.Monday, Today: in2024(2, 15)}
 		if r := calendar.On(c.on); r.From.String()+" "+r.To.String()+" "+string(r.State) != c.want {
 			t.Errorf("%s on %s: got %v, want %s", c.rhythm, c.on, r, c.want)
 		}
@@ -97,7 +96,7 @@ func TestCauses(t *testing.T) {
 		{"closed_early", func(c *ExplainedAdjustment) { c.Since = date.Time() }},
 		{"recalculated", func(c *ExplainedAdjustment) { c.Day.Inputs = attendance.Inputs{FoldVersion: 2, Rules: "new"} }},
 	} {
-		c := ExplainedAdjustment{Adjustment: fold.Adjustment{WorkDate: date, MadeAt: closed.Add(time.Hour)}, Since: closed}
+		c := ExplainedAdjustment{WorkDate: date, MadeAt: closed.Add(time.Hour), Since: closed}
 		test.edit(&c)
 		if got := c.Causes(); !slices.Equal(got, []Cause{{Kind: test.want}}) {
 			t.Errorf("case %d: got %v, want %s", i, got, test.want)

@@ -15,11 +15,11 @@ func TestCalendarParses(t *testing.T) {
 	settings.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "soho", Name: site}}, Jobs: []attendance.Job{{ID: "bar", Name: "Bar"}}}
 	begin := time.Date(2026, 3, 28, 21, 0, 0, 0, time.UTC) // the clocks go forward in this night
 	date, night := attendance.DateOf(begin), &attendance.Shift{Start: 22 * 60, End: 6 * 60, Site: "soho", Job: "bar"}
-	m := Member{Timeline: attendance.Timeline{
+	m := Member{
 		Employee: "anna", From: date, To: date + 6,
 		Shifts:   []attendance.DatedShift{{Date: date, Shift: night}, {Date: date + 1, Shift: night}},
 		Absences: []attendance.Absence{{Date: date + 1, Kind: "sick", Part: attendance.Full}},
-	}}
+	}
 	events := func(want int) []*ics.VEvent {
 		t.Helper()
 		text, err := Page{Rules: attendance.RuleSet{Settings: []attendance.Settings{settings}}, Members: []Member{m}}.Calendar("ar", begin)

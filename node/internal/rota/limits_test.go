@@ -17,7 +17,7 @@ func warningsFrom(t *testing.T, limits *Limits, shifts ...*attendance.Shift) (li
 		ID: "yard", Name: "Yard", Limits: &attendance.Limits{DayMinutes: 480},
 		Pay: &attendance.PayRules{Breaks: []attendance.Break{{AfterMinutes: 360, Minutes: 60}}},
 	}}}
-	m := Member{Timeline: attendance.Timeline{Employee: "anna", Rostered: true, From: monday, To: monday + attendance.Date(len(shifts)) - 1}, Limits: limits}
+	m := Member{Employee: "anna", Rostered: true, From: monday, To: monday + attendance.Date(len(shifts)) - 1, Limits: limits}
 	for i, s := range shifts {
 		m.Shifts = append(m.Shifts, attendance.DatedShift{Date: monday + attendance.Date(i), Shift: s})
 	}

@@ -20,9 +20,9 @@ func TestCopyLeavesMakeUpDaysAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, target := range []attendance.Date{monday, monday + week} {
-		m := Member{Timeline: attendance.Timeline{
+		m := Member{
 			From: target - week, To: target + week - 1, Rostered: true, Assignments: []attendance.Assignment{{Schedule: "office"}},
-		}}
+		}
 		if writes, err := m.Resolve(&Copy{Week: target}, rules, &Planner{Rebuild: true}); err != nil || len(writes) > 0 {
 			t.Errorf("copying into the week of %s writes %+v, %v; want nothing", target, writes, err)
 		}

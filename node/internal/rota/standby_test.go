@@ -12,7 +12,7 @@ func TestStandbyInTheRota(t *testing.T) {
 	night := &attendance.Shift{Start: 16 * 60, End: 8 * 60, Standby: true}
 	office := &attendance.Shift{Start: 8 * 60, End: 16 * 60}
 	member := func(shifts ...*attendance.Shift) *Member {
-		m := &Member{Timeline: attendance.Timeline{From: monday, To: monday + 1, Rostered: true}, Limits: &Limits{DayMinutes: 480, Latest: 20 * 60}}
+		m := &Member{From: monday, To: monday + 1, Rostered: true, Limits: &Limits{DayMinutes: 480, Latest: 20 * 60}}
 		for i, s := range shifts {
 			m.Shifts = append(m.Shifts, attendance.DatedShift{Date: monday + attendance.Date(i), Shift: s})
 		}

@@ -58,7 +58,7 @@ func (v *Evidence) ComparePay(e *LogEntry, t *attendance.Timeline) []Finding {
 	if entry.Statement == nil {
 		entry.Statement = &Statement{Employee: t.Employee}
 	}
-	c := payComparison{comparison: comparison{LogEntry: &entry, live: v}, Paid: v.Paid[t.Employee]}
+	c := payComparison{LogEntry: &entry, live: v, Paid: v.Paid[t.Employee]}
 	c.behind = c.Pending || c.isOutdated(*t)
 	folded := attendance.Fold(*t, v.Rules, v.At)
 	for i := range folded {

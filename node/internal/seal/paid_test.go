@@ -14,8 +14,8 @@ func TestAFindingAboutPayNamesNoKindOfAbsence(t *testing.T) {
 	const date = attendance.Date(20_000)
 	day := attendance.Day{Date: date, AbsenceTotals: []attendance.AbsenceTotal{{Kind: "sick", Seconds: 3600}}}
 	c := payComparison{
-		comparison: comparison{LogEntry: &LogEntry{Statement: &Statement{}}, live: &Evidence{}},
-		Paid:       Paid{Days: map[attendance.Date]PaidDay{date: {Day: day}}},
+		LogEntry: &LogEntry{Statement: &Statement{}}, live: &Evidence{},
+		Days: map[attendance.Date]PaidDay{date: {Day: day}},
 	}
 	c.closedDay(date)
 	if len(c.findings) != 1 || !strings.Contains(c.findings[0].What, "3600") || strings.Contains(c.findings[0].What, "sick") {
@@ -28,7 +28,7 @@ func TestATripAfterAnEarlyClosingIsNoAlteration(t *testing.T) {
 	trip := attendance.Day{Date: date, AbsenceTotals: []attendance.AbsenceTotal{{Kind: "trip", Days: 1, WorkedSeconds: 3600}}}
 	trip.Totals.Worked = 3600
 	statement := &Statement{Days: []Day{{Date: date, Hours: hoursOf([]attendance.Day{trip})}}}
-	c := payComparison{comparison: comparison{LogEntry: &LogEntry{ClosedAt: (date - 2).Time(), Statement: statement}, live: &Evidence{}}}
+	c := payComparison{LogEntry: &LogEntry{ClosedAt: (date - 2).Time(), Statement: statement}, live: &Evidence{}}
 	if c.closedDay(date); len(c.findings) > 0 {
 		t.Errorf("got %+v, want no finding", c.findings)
 	}
@@ -52,8 +52,8 @@ func TestAnAdjustmentIsPaidInTheFirstRunThatWasOpen(t *testing.T) {
 	} {
 		a := fold.Adjustment{WorkDate: first, MadeAt: (first + c.made).Time(), BookedOn: first + c.booked}
 		compared := payComparison{
-			comparison: comparison{LogEntry: &LogEntry{From: first, To: first + 6, SealedAt: (first + 8).Time(), Statement: &Statement{}}, live: live},
-			Paid:       Paid{Adjustments: map[attendance.Date][]fold.Adjustment{first: {a}}},
+			LogEntry: &LogEntry{From: first, To: first + 6, SealedAt: (first + 8).Time(), Statement: &Statement{}}, live: live,
+			Adjustments: map[attendance.Date][]fold.Adjustment{first: {a}},
 		}
 		compared.adjustments(&attendance.Day{Date: first})
 		if (len(compared.findings) > 0) != c.fault {

@@ -2,15 +2,13 @@ package seal
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"testing"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -61,7 +59,7 @@ func cafe(people int) *Evidence {
 
 func week(people int) *Period {
 	return &Period{
-		Period:   payperiod.Period{Name: "w13", From: monday, To: monday + 6, Closed: true, ChangedBy: "clerk"},
+		Name: "w13", From: monday, To: monday + 6, Closed: true, ChangedBy: "clerk",
 		Progress: &Progress{ClosedAt: sealed, People: people},
 	}
 }
@@ -115,7 +113,7 @@ type file struct {
 }
 
 func (l *memoryLog) file() *file {
-	f := &file{Header: Header{Format: Format, Checkpoint: l.head.Checkpoint, Period: "w13"}}
+	f := &file{Format: Format, Checkpoint: l.head.Checkpoint, Period: "w13"}
 	for i := range l.rows {
 		f.Entries = append(f.Entries, l.rows[i].Item())
 	}

@@ -2,11 +2,11 @@ package seal
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"os"
 	"regexp"
 	"testing"
 
-	"github.com/go-json-experiment/json"
 	"golang.org/x/mod/sumdb/tlog"
 )
 

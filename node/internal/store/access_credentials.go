@@ -2,11 +2,11 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -26,12 +26,13 @@ type credentialLoader struct {
 }
 
 func newCredentialLoader(v *companyView) *credentialLoader {
-	return &credentialLoader{v: v, Facts: credential.Facts{
+	return &credentialLoader{
+		v:        v,
 		Now:      time.Now(),
 		People:   make(map[string]credential.Person),
 		Revoked:  make(map[credential.Revocation]time.Time),
 		Sessions: make(map[string]*credential.Credential),
-	}}
+	}
 }
 
 // liveSessions selects the sessions, unused codes and API keys of company $1 that have not ended.
@@ -82,7 +83,7 @@ func (l *credentialLoader) queueKeys() {
 
 // queuePasskeys loads passkeys and recovery codes. They need no stored proof, because only a person's own device adds them.
 func (l *credentialLoader) queuePasskeys(subjects ...string) {
-	c := credential.Credential{Origin: credential.Origin{Proof: credential.ByOwnDevice}}
+	c := credential.Credential{Proof: credential.ByOwnDevice}
 	q := l.v.tx.Queue(`SELECT digest, subject, kind, device, made_at, root, maker, sponsor FROM credentials
 		WHERE company_id = $1 AND subject = ANY ($2::text[]) AND kind <> 'address' ORDER BY made_at`, l.v.company, subjects)
 	forEach(q, []any{&c.Digest, &c.Subject, &c.Kind, &c.Label, &c.MadeAt, &c.Root, &c.Maker, &c.Sponsor}, func() error {

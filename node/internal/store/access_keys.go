@@ -3,9 +3,9 @@ package store
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"strings"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"

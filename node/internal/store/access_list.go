@@ -71,7 +71,7 @@ func subjectsAfter(ctx context.Context, v *companyView, after string) ([]string,
 	for _, role := range enrol.Roles {
 		parts = append(parts, `(SELECT DISTINCT subject`+live+`role = '`+role+`' AND subject > $4 ORDER BY 1 LIMIT $5)`)
 	}
-	return collect(ctx, v, pgx.RowTo[string], strings.Join(parts, ` UNION `)+` ORDER BY 1 LIMIT $5`, after, credential.SubjectsPerPage+1)
+	return v.collect(ctx, pgx.RowTo[string], strings.Join(parts, ` UNION `)+` ORDER BY 1 LIMIT $5`, after, credential.SubjectsPerPage+1)
 }
 
 // loadForOwner runs the queued statements, and refuses an actor who may not manage the company's credentials. It also refuses

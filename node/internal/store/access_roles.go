@@ -32,7 +32,7 @@ func scanAccount(row pgx.CollectableRow) (a access.Account, err error) {
 // privileged holder, so that a manager cannot lock out an owner by copying it.
 func (db *DB) Accounts(ctx context.Context, home, company string) (list []access.Account, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		list, err = collect(ctx, v.last(), scanAccount, accountsSQL+`e.email > ''`)
+		list, err = v.last().collect(ctx, scanAccount, accountsSQL+`e.email > ''`)
 		return err
 	})
 	return access.WithOwnAddress(list), err
@@ -44,7 +44,7 @@ func grantsOf(ctx context.Context, v *companyView, employees ...string) (map[str
 }
 
 func grantsBy(ctx context.Context, v *companyView, sql string, employees []string) (map[string]access.Grant, error) {
-	list, err := collect(ctx, v, scanAccount, sql, employees)
+	list, err := v.collect(ctx, scanAccount, sql, employees)
 	grants := make(map[string]access.Grant, len(list))
 	for _, a := range list {
 		grants[a.Employee] = a.Grant

@@ -2,9 +2,9 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -55,7 +55,7 @@ const maxRetiredDates = 92
 // has reported punches that it has yet to send, the error is a Conflict unless discardWaiting is set.
 func (db *DB) RetireSource(ctx context.Context, by access.Actor, company, source string, discardWaiting bool) error {
 	return db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		list, err := collect(ctx, v, scanSource, `DELETE FROM sources AS s WHERE HERE(s) AND s.source = $4
+		list, err := v.collect(ctx, scanSource, `DELETE FROM sources AS s WHERE HERE(s) AND s.source = $4
 			RETURNING s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms`, source)
 		switch {
 		case err != nil:

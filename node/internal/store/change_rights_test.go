@@ -7,7 +7,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -27,7 +26,7 @@ func TestRightsComeFromTheActorAlone(t *testing.T) {
 		ends := time.Now().Add(time.Hour) // a retry would prune a code that ended long ago, and make it again
 		invite := access.Invite{Company: company, Employees: []string{"pia"}, CodeEnds: ends, Ends: ends}
 		apply := func(by access.Actor, c change.Change) error {
-			return failure(db.Apply(ctx, &change.Request{Change: roster.Change{Company: company}, By: by}, c))
+			return failure(db.Apply(ctx, &change.Request{Company: company, By: by}, c))
 		}
 		promote := change.Roles{Employee: "ana", Grant: access.Parse("owner", "")}
 		for what, err := range map[string]error{

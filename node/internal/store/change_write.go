@@ -3,13 +3,12 @@ package store
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"iter"
 	"maps"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -38,18 +37,18 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	personal := func(k change.DayKey) []any { return []any{k.Employee, k.Date.Time(), k.Name} }
 	named := func(k change.DayKey) []any { return []any{k.Name, k.Date.Time()} }
 
-	save(v, employeesTable, p.People, func(id string) []any { return []any{id} }, personRow)
+	v.save(employeesTable, p.People, func(id string) []any { return []any{id} }, personRow)
 	v.confirmAddresses(by, p)
-	save(v, badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
+	v.save(badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
 		func(h *change.Holding) cells { return cells{"employee_id": h.Employee, "valid_to": orNull(h.To)} })
-	save(v, assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })
-	save(v, shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(s) })
-	save(v, absencesTable, p.Absences, personal, func(a *attendance.Absence) cells {
+	v.save(assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })
+	v.save(shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(s) })
+	v.save(absencesTable, p.Absences, personal, func(a *attendance.Absence) cells {
 		return cells{"kind": a.Kind, "part": string(a.Part), "minutes": orNull(int64(a.Minutes)), "standard": int64(a.Standard)}
 	})
-	save(v, calendarsTable, p.Holidays, named, func(h *attendance.Holiday) cells { return cells{"name": h.Name, "part": string(h.Part)} })
-	save(v, schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(s) })
-	save(v, settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} },
+	v.save(calendarsTable, p.Holidays, named, func(h *attendance.Holiday) cells { return cells{"name": h.Name, "part": string(h.Part)} })
+	v.save(schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(s) })
+	v.save(settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} },
 		func(s *attendance.Settings) cells { return rule(s) })
 
 	var requests []cells
@@ -135,7 +134,7 @@ func orNull[T comparable](value T) any {
 }
 
 // save writes the changed records of a table. key returns the values of the table's keys in their order.
-func save[K, V any](v *companyView, t *rosterTable, list []change.Delta[K, V], key func(K) []any, values func(*V) cells) {
+func (v *companyView) save[K, V any](t *rosterTable, list []change.Delta[K, V], key func(K) []any, values func(*V) cells) {
 	var put, gone []cells
 	for _, c := range list {
 		r := cells{}

@@ -64,7 +64,7 @@ func (db *DB) AuditLog(ctx context.Context, home, company string, from, to time.
 		var page []board.Audited
 		var last position
 		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-			page, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (e board.Audited, err error) {
+			page, err = v.last().collect(ctx, func(row pgx.CollectableRow) (e board.Audited, err error) {
 				err = row.Scan(&last.at, &last.id, &e.Actor.Name, &e.Actor.Role, &e.Action, &e.Subject, &e.Document)
 				e.At = last.at.UTC().Format(time.RFC3339Nano)
 				e.ID = fmt.Sprintf("%x", last.id)

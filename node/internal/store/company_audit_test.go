@@ -97,7 +97,7 @@ func TestChangesAreAudited(t *testing.T) {
 			actor := anOperator
 			actor.Logged = board.Actor{Name: name, Role: role}
 			return func(c change.Change) (bool, error) {
-				plan, err := s.Apply(s.ctx, &change.Request{Change: roster.Change{Company: company}, By: actor, Home: "eu-west"}, c)
+				plan, err := s.Apply(s.ctx, &change.Request{Company: company, By: actor, Home: "eu-west"}, c)
 				return err == nil && len(plan.Corrections) == 0, err
 			}
 		}

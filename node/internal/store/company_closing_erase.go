@@ -109,11 +109,11 @@ func (db *DB) checkNoPunchSince(ctx context.Context, company string, closed time
 		var days []time.Time
 		var late []int
 		err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
-			days, err = collect(ctx, v, pgx.RowTo[time.Time], `SELECT t.day FROM punches AS t WHERE HERE(t) AND t.day >= $4 ORDER BY t.day LIMIT 1`, from)
+			days, err = v.collect(ctx, pgx.RowTo[time.Time], `SELECT t.day FROM punches AS t WHERE HERE(t) AND t.day >= $4 ORDER BY t.day LIMIT 1`, from)
 			if err != nil || len(days) == 0 {
 				return err
 			}
-			late, err = collect(ctx, v, pgx.RowTo[int], `SELECT count(*) FROM punches AS t WHERE HERE(t) AND t.day BETWEEN $4 AND $5
+			late, err = v.collect(ctx, pgx.RowTo[int], `SELECT count(*) FROM punches AS t WHERE HERE(t) AND t.day BETWEEN $4 AND $5
 				AND t.recorded_at > $6`, days[0], days[0].AddDate(0, 0, 6), closed)
 			return err
 		})

@@ -2,12 +2,12 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"time"
+	"uuid"
 
-	"github.com/go-json-experiment/json"
-	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -78,7 +78,7 @@ func (db *DB) foldLast(ctx context.Context, company, employee string) error {
 	var days []time.Time
 	if err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
 		home = region.Name(v.home)
-		days, err = collect(ctx, v, pgx.RowTo[time.Time], `SELECT t.work_date FROM corrections AS t WHERE HERE(t) AND t.employee_id = $4`, employee)
+		days, err = v.collect(ctx, pgx.RowTo[time.Time], `SELECT t.work_date FROM corrections AS t WHERE HERE(t) AND t.employee_id = $4`, employee)
 		if err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func (db *DB) foldLast(ctx context.Context, company, employee string) error {
 			if !slices.Contains(ids, p.id) {
 				ids = append(ids, p.id)
 			}
-			list, err := collect(ctx, v, pgx.RowTo[time.Time], `SELECT DISTINCT t.day FROM punches AS t WHERE HERE(t) AND `+punchesAs,
+			list, err := v.collect(ctx, pgx.RowTo[time.Time], `SELECT DISTINCT t.day FROM punches AS t WHERE HERE(t) AND `+punchesAs,
 				in, p.id, p.Since, p.Until)
 			days = append(days, list...)
 			return err
@@ -215,7 +215,7 @@ const entombSQL = `INSERT INTO erasures (crdb_region, company_id, employee_id, s
 // entomb writes a tombstone for each id under which the employee has punched. It writes another for the pseudonym, which
 // keeps folds from changing the days that are stored under it.
 func entomb(ctx context.Context, v *companyView, ids []punchedAs, employee string, keptFrom attendance.Date, seq int64) error {
-	pseudonym := "erased-" + uuid.NewString()[:18]
+	pseudonym := "erased-" + uuid.NewV4().String()[:18]
 	now := time.Now()
 	var b pgx.Batch
 	// The pseudonym's tombstone spans no time, because no punch has this id.
@@ -245,7 +245,7 @@ type tombstone struct {
 // erasure by that id.
 func (db *DB) tombstones(ctx context.Context, company string, all bool) (list []tombstone, err error) {
 	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		list, err = collect(ctx, v, func(row pgx.CollectableRow) (t tombstone, err error) {
+		list, err = v.collect(ctx, func(row pgx.CollectableRow) (t tombstone, err error) {
 			return t, row.Scan(&t.id, &t.Since, &t.Until, &t.seq, &t.pseudonym)
 		}, `SELECT e.employee_id, e.since, e.until, e.seq, e.pseudonym FROM erasures AS e
 			WHERE HERE(e) AND (e.pseudonym <> '' OR $4 AND e.until > e.since)

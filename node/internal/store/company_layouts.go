@@ -21,7 +21,7 @@ const absenceKindsSQL = `SELECT a.kind FROM absences AS a WHERE HERE(a) GROUP BY
 // UsedAbsenceKinds returns the most frequent kinds among a company's absences.
 func (db *DB) UsedAbsenceKinds(ctx context.Context, home, company string, limit int) (kinds []string, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true, Nearby: true}, func(ctx context.Context, v *companyView) error {
-		kinds, err = collect(ctx, v.last(), pgx.RowTo[string], absenceKindsSQL, limit)
+		kinds, err = v.last().collect(ctx, pgx.RowTo[string], absenceKindsSQL, limit)
 		return err
 	})
 	return kinds, err

@@ -269,14 +269,14 @@ type Resender struct {
 func (db *DB) Restore(ctx context.Context, home, company string) (r Restore, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		r = Restore{} // discard the result of a failed attempt
-		spans, err := collect(ctx, v, pgx.RowToStructByPos[struct{ From, Until time.Time }],
+		spans, err := v.collect(ctx, pgx.RowToStructByPos[struct{ From, Until time.Time }],
 			`SELECT s.last_contact, coalesce(s.reported_at, s.last_contact) FROM sources AS s WHERE HERE(s) AND s.source = $4`, board.RestoreSource)
 		if err != nil || len(spans) == 0 {
 			return err
 		}
 		r.From = spans[0].From
 		r.Until = spans[0].Until
-		r.Senders, err = collect(ctx, v.last(), pgx.RowToStructByPos[Resender], `
+		r.Senders, err = v.last().collect(ctx, pgx.RowToStructByPos[Resender], `
 			SELECT t.subject, t.kiosk, CASE WHEN t.kiosk THEN '' ELSE coalesce(e.name, '') END, t.punches FROM (
 				SELECT p.sender_subject AS subject, p.sender_role = 'kiosk' AS kiosk,
 					count(CASE WHEN p.recorded_at >= $5 AND p.punched_at < $5 THEN 1 END) AS punches

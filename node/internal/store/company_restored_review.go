@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"

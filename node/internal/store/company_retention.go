@@ -2,12 +2,12 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -171,7 +171,7 @@ func (r *Retained) count(ctx context.Context, v *companyView) error {
 		case t.expired == "":
 			continue
 		}
-		n, err := collect(ctx, v, pgx.RowTo[int], `SELECT count(*) `+from, r.KeptFrom.Time())
+		n, err := v.collect(ctx, pgx.RowTo[int], `SELECT count(*) `+from, r.KeptFrom.Time())
 		if err != nil {
 			return fmt.Errorf("table %s: %w", t.name, err)
 		}
@@ -210,7 +210,7 @@ func (db *DB) expireLeavers(ctx context.Context, by access.Actor, company string
 	for more := true; more; {
 		var done Rows
 		err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-			list, err := collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id `+leaversSQL+` LIMIT $5`, r.KeptFrom.Time(), erasureBatch)
+			list, err := v.collect(ctx, pgx.RowTo[string], `SELECT e.employee_id `+leaversSQL+` LIMIT $5`, r.KeptFrom.Time(), erasureBatch)
 			if more = len(list) > 0; err != nil || !more {
 				return err
 			}

@@ -1,11 +1,10 @@
 package store
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"strconv"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"

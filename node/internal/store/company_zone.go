@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -23,7 +22,7 @@ import (
 // therefore cannot store a punch: the fence answers NotHome, and the node reads the company again. SetZone refuses a
 // company that is moving with Conflict, because the move depends on the epoch.
 func (db *DB) SetZone(ctx context.Context, by access.Actor, company, name string, rebuild bool) (c Company, err error) {
-	request := &change.Request{Change: roster.Change{Company: company, Rebuild: rebuild}, By: by}
+	request := &change.Request{Company: company, Rebuild: rebuild, By: by}
 	if _, err := request.Needs(change.CompanyZone(name)); err != nil {
 		return c, err
 	}

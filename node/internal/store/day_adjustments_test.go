@@ -80,8 +80,10 @@ func TestAnOldAbsenceOfANewEmployeeAdjustsAClosedPeriod(t *testing.T) {
 
 // adjustments returns those that are booked between two dates.
 func (s *testStore) adjustments(home region.Name, company string, from, to attendance.Date) ([]payroll.ExplainedAdjustment, error) {
-	span := board.Span{From: from, To: to}
-	span.Company = company
-	span.Limit = 100
+	span := board.Span{
+		From: from, To: to,
+		Company: company,
+		Limit:   100,
+	}
 	return s.PayRunChanges(s.ctx, string(home), span, 0)
 }

@@ -26,7 +26,7 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 				return err
 			}
 		}
-		page.Rows, err = collect(ctx, v.last(), scanBoardRow, sql, args...)
+		page.Rows, err = v.last().collect(ctx, scanBoardRow, sql, args...)
 		if err == nil && len(page.Rows) > q.Limit {
 			page.Rows = page.Rows[:q.Limit]
 			page.More = true

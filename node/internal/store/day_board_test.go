@@ -2,12 +2,11 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
@@ -76,7 +75,7 @@ func TestBoardOfADate(t *testing.T) {
 				"none":    {func(q *board.Query) { q.Search = "%" }, nil},
 			} {
 				for _, limit := range []int{1, 2, 100} {
-					q := board.Query{Scope: board.Scope{Company: company}, Date: date, Limit: limit}
+					q := board.Query{Company: company, Date: date, Limit: limit}
 					tt.change(&q)
 					var ids []string
 					for {
@@ -104,20 +103,20 @@ func TestBoardOfADate(t *testing.T) {
 					}
 				}
 			}
-			counts, _, err := s.Counts(s.ctx, "eu-west", board.Query{Scope: board.Scope{Company: company}, Date: date}, look)
+			counts, _, err := s.Counts(s.ctx, "eu-west", board.Query{Company: company, Date: date}, look)
 			if err != nil || counts.NotFolded != 1 || len(counts.ByStatus) != 3 || counts.ByStatus[attendance.Present] != 2 ||
 				counts.ByStatus[attendance.Late] != 1 || counts.ByStatus[attendance.Working] != 1 {
 				t.Errorf("the counts are %+v, %v", counts, err)
 			}
-			counts, _, err = s.Counts(s.ctx, "eu-west", board.Query{Scope: board.Scope{Company: company, Among: board.Selection{Teams: []string{"body"}}}, Date: date}, look)
+			counts, _, err = s.Counts(s.ctx, "eu-west", board.Query{Company: company, Among: board.Selection{Teams: []string{"body"}}, Date: date}, look)
 			if err != nil || counts.NotFolded != 1 || len(counts.ByStatus) != 1 || counts.ByStatus[attendance.Late] != 1 {
 				t.Errorf("the counts of a team are %+v, %v", counts, err)
 			}
 		}
-		if _, _, err := s.Board(s.ctx, "us-east", board.Query{Scope: board.Scope{Company: company}, Date: date, Limit: 1}, board.Look{}); punch.CodeOf(err) != punch.NotHome {
+		if _, _, err := s.Board(s.ctx, "us-east", board.Query{Company: company, Date: date, Limit: 1}, board.Look{}); punch.CodeOf(err) != punch.NotHome {
 			t.Errorf("the board at another region: %v, want NotHome", err)
 		}
-		page, age, err := s.Board(s.ctx, "eu-west", board.Query{Scope: board.Scope{Company: company}, Date: date, Limit: 100}, board.Look{})
+		page, age, err := s.Board(s.ctx, "eu-west", board.Query{Company: company, Date: date, Limit: 100}, board.Look{})
 		if err != nil || age < 0 || age > time.Minute {
 			t.Errorf("a board from followers: %d rows, %s old, %v", len(page.Rows), age, err)
 		}
@@ -138,7 +137,7 @@ func TestPeopleWithTheirDays(t *testing.T) {
 		s.exec(`INSERT INTO adjustments (crdb_region, company_id, period, employee_id, work_date, seq, document, made_at)
 			VALUES ('eu-west', $1, 'p1', 'a', $2, 1, '{"x":1}', now())`, company, date.Time())
 		s.exec(`UPDATE homes SET moving_from = 'us-east' WHERE company_id = $1`, company)
-		span := board.Span{Scope: board.Scope{Company: company}, From: date, To: date + 1, Limit: 2}
+		span := board.Span{Company: company, From: date, To: date + 1, Limit: 2}
 		look := board.Look{Fresh: true}
 		{
 			var got []string
@@ -159,16 +158,16 @@ func TestPeopleWithTheirDays(t *testing.T) {
 			if !slices.Equal(got, want) {
 				t.Errorf("the people are %q, want %q", got, want)
 			}
-			one, more, _, err := s.People(s.ctx, "eu-west", board.Span{Scope: board.Scope{Company: company, Employee: "b"}, From: date, To: date + 1, Limit: 1}, look)
+			one, more, _, err := s.People(s.ctx, "eu-west", board.Span{Company: company, Employee: "b", From: date, To: date + 1, Limit: 1}, look)
 			if err != nil || more || len(one) != 1 || len(one[0].Days) != 2 || one[0].Days[0].Date != date || one[0].Days[1].Revision != 2 {
 				t.Errorf("one employee: %+v, %t, %v", one, more, err)
 			}
-			team, _, _, err := s.People(s.ctx, "eu-west", board.Span{Scope: board.Scope{Company: company, Among: board.Selection{Teams: []string{"paint"}}}, From: date, To: date, Limit: 10}, look)
+			team, _, _, err := s.People(s.ctx, "eu-west", board.Span{Company: company, Among: board.Selection{Teams: []string{"paint"}}, From: date, To: date, Limit: 10}, look)
 			if err != nil || len(team) != 3 {
 				t.Errorf("a team: %+v, %v", team, err)
 			}
 		}
-		for _, q := range []board.Query{{Scope: board.Scope{Among: board.Selection{Teams: []string{"paint"}}}}, {Status: attendance.Present}, {Search: "b"}, {}} {
+		for _, q := range []board.Query{{Among: board.Selection{Teams: []string{"paint"}}}, {Status: attendance.Present}, {Search: "b"}, {}} {
 			q.Company, q.Date, q.Limit = company, date, 10
 			page, _, err := s.Board(s.ctx, "eu-west", q, look)
 			i := slices.IndexFunc(page.Rows, func(r board.Row) bool { return r.Employee == "b" })
@@ -261,7 +260,7 @@ func TestLateIsFoundUnderAnotherStatus(t *testing.T) {
 		s.record(company, "ben", punch.In, at("08:00"))  // has no shift
 		s.rebuild(company, date, date)
 		for team, want := range map[string]int{"": 1, "paint": 1, "body": 0} {
-			q := board.Query{Scope: board.Scope{Company: company, Among: board.Selection{}.Filtered(team, "")}, Date: date, Late: true, Limit: 9}
+			q := board.Query{Company: company, Among: board.Selection{}.Filtered(team, ""), Date: date, Late: true, Limit: 9}
 			if page, _, err := s.Board(s.ctx, string(foldHome), q, look); err != nil || len(page.Rows) != want {
 				t.Errorf("late in team %q are %+v, %v; want %d", team, page.Rows, err, want)
 			}
@@ -289,7 +288,7 @@ func TestLateIsReadFromTheParsedDay(t *testing.T) {
 			s.exec(`UPDATE days SET document = $3 WHERE company_id = $1 AND employee_id = $2`, company, employee, document)
 		}
 		for _, team := range []string{"", "paint"} {
-			q := board.Query{Scope: board.Scope{Company: company, Among: board.Selection{}.Filtered(team, "")}, Date: date, Late: true, Limit: 9}
+			q := board.Query{Company: company, Among: board.Selection{}.Filtered(team, ""), Date: date, Late: true, Limit: 9}
 			if page, _, err := s.Board(s.ctx, "eu-west", q, look); err != nil || len(page.Rows) != 1 || page.Rows[0].Employee != "late" {
 				t.Errorf("late in team %q are %+v, %v; want only the employee late", team, page.Rows, err)
 			}

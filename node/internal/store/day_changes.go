@@ -73,7 +73,7 @@ func (db *DB) DayHistory(
 ) (list []fold.Change, more bool, err error) {
 	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 ORDER BY seq LIMIT $7`
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		sizes, err := collect(ctx, v, scanChangeSize, changeSizesSQL+page, employee, date.Time(), after, historyPageRows+1)
+		sizes, err := v.collect(ctx, scanChangeSize, changeSizesSQL+page, employee, date.Time(), after, historyPageRows+1)
 		if err != nil {
 			return err
 		}
@@ -82,7 +82,7 @@ func (db *DB) DayHistory(
 			seqs[i] = sizes[i].Seq
 		}
 		more = len(seqs) < len(sizes)
-		list, err = collect(ctx, v.last(), scanChange, `SELECT seq, kind, employee_id, work_date, document, changed_at FROM changes
+		list, err = v.last().collect(ctx, scanChange, `SELECT seq, kind, employee_id, work_date, document, changed_at FROM changes
 			WHERE HERE(changes) `+changesAt, seqs)
 		return err
 	})

@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
 
@@ -144,7 +144,7 @@ func (v *companyView) queueDoubts(q checked.Query, periods *[]payperiod.Period, 
 	query := v.queue(doubtsSQL, q.Inputs.From.Time(), q.Inputs.To.Time(), (q.Shown.To + changesBack).Time(),
 		q.Now, yesterday.Time(), attendance.FoldVersion)
 	forEach(query, []any{&employee, &from, &to, &seq}, func() error {
-		doubt := checked.Doubt{Employee: employee, Dates: checked.Dates{From: dateOf(from), To: dateOf(to)}}
+		doubt := checked.Doubt{Employee: employee, From: dateOf(from), To: dateOf(to)}
 		if olderFold := employee == "" && seq.Valid; olderFold {
 			// A settlement leaves a closed day of an older fold version to the refold.
 			if isClosed(*periods, doubt.From) || position.VersionOf(refold.Row{Date: doubt.From, Seq: seq.Int64}) == attendance.FoldVersion {
@@ -160,7 +160,7 @@ func appendDoubts(doubts *[]checked.Doubt, q *pgx.QueuedQuery) {
 	var employee string
 	var from, to time.Time
 	forEach(q, []any{&employee, &from, &to}, func() error {
-		*doubts = append(*doubts, checked.Doubt{Employee: employee, Dates: checked.Dates{From: dateOf(from), To: dateOf(to)}})
+		*doubts = append(*doubts, checked.Doubt{Employee: employee, From: dateOf(from), To: dateOf(to)})
 		return nil
 	})
 }

@@ -47,11 +47,11 @@ func (s *scannedCorrection) targets() []any {
 
 // entry returns the correction with its decision applied, if it has one.
 func (s *scannedCorrection) entry() correction.Entry {
-	e := correction.Entry{Employee: s.employee, Correction: attendance.Correction{
-		ID: s.id, Op: attendance.Op(s.op), WorkDate: dateOf(s.date), Kind: punch.Kind(s.kind), At: valueOf(s.at), Source: s.source,
+	e := correction.Entry{
+		Employee: s.employee, ID: s.id, Op: attendance.Op(s.op), WorkDate: dateOf(s.date), Kind: punch.Kind(s.kind), At: valueOf(s.at), Source: s.source,
 		From: valueOf(s.from), Until: valueOf(s.until), BySeconds: s.by, Decision: attendance.Decision(s.decision), Reason: s.reason,
 		Author: s.author, MadeAt: s.madeAt.UTC(), Job: s.job,
-	}}
+	}
 	if s.target != nil {
 		e.Target = *s.target
 	}
@@ -167,7 +167,7 @@ func (db *DB) Corrections(ctx context.Context, home region.Name, company string,
 	}
 	sql += ` ORDER BY c.made_at, c.correction_id LIMIT $8`
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v.last(), scanCorrection, sql, args...)
+		list, err = v.last().collect(ctx, scanCorrection, sql, args...)
 		return err
 	})
 	return slices.Clip(list), err

@@ -85,7 +85,7 @@ func (c *largeCompany) wantCounts(when string, date attendance.Date) (wasStored 
 	c.tb.Helper()
 	stored, want := c.snapshot(date)
 	_, wasStored = stored.Counts()
-	got, _, err := c.Counts(c.ctx, c.home, board.Query{Scope: board.Scope{Company: c.id}, Date: date}, board.Look{Fresh: true})
+	got, _, err := c.Counts(c.ctx, c.home, board.Query{Company: c.id, Date: date}, board.Look{Fresh: true})
 	if err != nil || !reflect.DeepEqual(got, want) {
 		c.tb.Fatalf("%s, the counts of %s are %+v (%v), and the rows give %+v; stored is %+v", when, date, got, err, want, stored)
 	}
@@ -261,7 +261,7 @@ func TestADistantNodeStoresABaselineOnlyOnPostgreSQL(t *testing.T) {
 			cfg.Home = region
 			node := s.mustOpenWith(cfg, testDeps())
 			for range 2 { // the first read only shows the node that the company is large
-				counts, _, err := node.Counts(s.ctx, c.home, board.Query{Scope: board.Scope{Company: c.id}, Date: c.today}, board.Look{Fresh: true})
+				counts, _, err := node.Counts(s.ctx, c.home, board.Query{Company: c.id, Date: c.today}, board.Look{Fresh: true})
 				if _, want := c.snapshot(c.today); err != nil || !reflect.DeepEqual(counts, want) {
 					t.Fatalf("a node in %s counts %+v (%v), want %+v", region, counts, err, want)
 				}

@@ -89,7 +89,7 @@ func (db *DB) MissingOuts(ctx context.Context, home string, s board.Span, look b
 	args := []any{dates, s.Employee, s.Limit}
 	sql := missingOutsSQL + inScope(&args, s.Among, `d.employee_id`) + ` ORDER BY d.work_date DESC, d.employee_id LIMIT $6`
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) (err error) {
-		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (m timesheet.MissingOut, err error) {
+		list, err = v.last().collect(ctx, func(row pgx.CollectableRow) (m timesheet.MissingOut, err error) {
 			var date time.Time
 			err = row.Scan(&m.Employee, &date, &m.Name)
 			m.Date = dateOf(date)

@@ -110,7 +110,7 @@ func (db *DB) exportTotals(
 ) (list []feed.DayRow, err error) {
 	_, err = db.readCompany(ctx, home, q.Company, exportLook(&q), func(ctx context.Context, v *companyView) error {
 		args := []any{q.From.Time(), q.To.Time(), after.Date.Time(), after.Employee, limit}
-		next, err := collect(ctx, v, pgx.RowTo[string],
+		next, err := v.collect(ctx, pgx.RowTo[string],
 			`SELECT employee_id`+daysByEmployee+` LIMIT 1 OFFSET $8`, args...)
 		if err != nil {
 			return err
@@ -158,7 +158,7 @@ func (db *DB) ExportPunches(
 			return err
 		}
 		list = make([]feed.PunchRow, 0, limit)
-		p := feed.PunchRow{Receipt: punch.Receipt{Company: q.Company}}
+		p := feed.PunchRow{Company: q.Company}
 		var id [16]byte
 		var kind, place string
 		_, err = pgx.ForEachRow(rows, []any{

@@ -81,7 +81,7 @@ func (db *DB) WrongFigures(ctx context.Context, home, company string, from, to a
 	for after := (fold.DayKey{Date: from}); ; {
 		var page []figuresRow
 		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-			page, err = collect(ctx, v.last(), pgx.RowToStructByPos[figuresRow], `SELECT d.employee_id, d.work_date,
+			page, err = v.last().collect(ctx, pgx.RowToStructByPos[figuresRow], `SELECT d.employee_id, d.work_date,
 					CASE WHEN `+hasFigures+` THEN d.document ELSE '' END,
 					coalesce(d.figures_flags, 0), coalesce(d.late_seconds, 0), coalesce(d.overtime_seconds, 0)
 				FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5 AND (d.work_date, d.employee_id) > ($4, $6)

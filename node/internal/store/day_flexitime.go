@@ -124,7 +124,7 @@ func (v *companyView) accounts(ctx context.Context, q ledger.FlexitimeQuery) ([]
 		args = append(args, q.Only)
 	}
 	sql += among(&args, q.Among)
-	return collect(ctx, v, scanFlexitimeAccount, sql+` ORDER BY 1 LIMIT $6`, args...)
+	return v.collect(ctx, scanFlexitimeAccount, sql+` ORDER BY 1 LIMIT $6`, args...)
 }
 
 // carryBalances adds the days that retention is about to delete to the opening balances. It runs before retention records

@@ -2,13 +2,13 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"maps"
 	"math"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"

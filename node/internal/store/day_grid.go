@@ -81,7 +81,7 @@ func (v *companyView) gridEntries(ctx context.Context, q *timesheet.GridQuery, l
 		e.Site = attendance.PostingOn(postings, q.To).Site
 		return e, err
 	}
-	return collect(ctx, v, scan, `SELECT place, name, employee_id, team, coalesce(postings, '') FROM (
+	return v.collect(ctx, scan, `SELECT place, name, employee_id, team, coalesce(postings, '') FROM (
 			SELECT employee_id, max(name) AS name, max(name_key) AS name_key, max(team) AS team, min(place) AS place, max(postings) AS postings
 			FROM (`+strings.Join(parts, ` UNION ALL `)+`) AS u GROUP BY employee_id) AS p
 		WHERE place <= $6::int8 AND (place, name_key, employee_id) > ($7::int8, lower($8::text), $9::text) AND ($10::bool OR postings IS NOT NULL)

@@ -2,12 +2,12 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"

@@ -3,10 +3,10 @@ package store
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -161,7 +161,7 @@ func (db *DB) PayRunChanges(ctx context.Context, home string, s board.Span, afte
 			AND b.seq = (SELECT max(o.seq) FROM adjustments AS o WHERE HERE(o) AND o.employee_id = a.employee_id AND o.work_date = a.work_date
 				AND o.seq < a.seq)` + db.joinEmployeeUnhinted(`a.employee_id`) + ` ORDER BY 1`
 	_, err = db.readCompany(ctx, home, s.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v, v.scanExplainedAdjustment, sql, s.From.Time(), s.To.Time(), after, s.Limit)
+		list, err = v.collect(ctx, v.scanExplainedAdjustment, sql, s.From.Time(), s.To.Time(), after, s.Limit)
 		if err != nil || len(list) == 0 {
 			return err
 		}

@@ -3,11 +3,11 @@ package store
 import (
 	"bytes"
 	"context"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -164,11 +164,11 @@ func (t companyTable) rowsOf(ctx context.Context, v *companyView, employee strin
 	}
 	sql := `SELECT (` + row + `)::text FROM ` + t.name + ` AS t WHERE HERE(t) AND `
 	if t.name != "punches" {
-		return collect(ctx, v, pgx.RowTo[string], sql+t.person+` ORDER BY `+t.key, []string{employee})
+		return v.collect(ctx, pgx.RowTo[string], sql+t.person+` ORDER BY `+t.key, []string{employee})
 	}
 	err = eachPunchedAs(ctx, v, employee, time.Now().Add(24*time.Hour), // a device's clock may be ahead
 		func(p *punchedAs, days []time.Time) error {
-			rows, err := collect(ctx, v, pgx.RowTo[string], sql+punchesAs+` ORDER BY `+t.key, days, p.id, p.Since, p.Until)
+			rows, err := v.collect(ctx, pgx.RowTo[string], sql+punchesAs+` ORDER BY `+t.key, days, p.id, p.Since, p.Until)
 			all = append(all, rows...)
 			return err
 		})

@@ -1,12 +1,11 @@
 package store
 
 import (
+	"encoding/json/jsontext"
 	"errors"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 )

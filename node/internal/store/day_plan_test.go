@@ -51,7 +51,7 @@ func TestAPageOfTheBoardFetchesAboutAPage(t *testing.T) {
 			t.Skip("PostgreSQL fetches rows one by one")
 		}
 		date, _ := workday()
-		q := board.Query{Scope: board.Scope{Company: s.company("us-east")}, Date: date, Limit: 20}
+		q := board.Query{Company: s.company("us-east"), Date: date, Limit: 20}
 		s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, changed_at)
 			SELECT 'us-east', $1, i::text, '', now() FROM generate_series(1, 700) AS g (i)`, q.Company)
 		sql, args := s.boardSQL(q, byKey)

@@ -45,7 +45,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 			s.must(err)
 			var doubts []checked.Doubt
 			if version == older {
-				doubts = []checked.Doubt{{Dates: checked.Dates{From: open, To: open}}}
+				doubts = []checked.Doubt{{From: open, To: open}}
 			}
 			compared := sheet.Days[fold.DayKey{Employee: "anna", Date: open}].Inputs.FoldVersion
 			sealed := evidence.Paid["anna"].Days[open].Folded.FoldVersion

@@ -64,7 +64,7 @@ func (l *factLoader) queueSignOffs(of change.RunPeople) {
 }
 
 func (v *companyView) writeSignOffs(list []change.Delta[change.SignOffKey, payroll.SignOff]) error {
-	return saveDocuments(v, list, func(k change.SignOffKey) (employee, name string) { return k.Employee, signOffName(k.From, k.To) })
+	return v.saveDocuments(list, func(k change.SignOffKey) (employee, name string) { return k.Employee, signOffName(k.From, k.To) })
 }
 
 // PeopleOfRun returns a page of the people of a span, ordered by id and without their days.

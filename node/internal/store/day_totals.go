@@ -79,7 +79,7 @@ func (db *DB) peopleAnd(ctx context.Context, v *companyView, s board.Span, w *wh
 	}
 	sql := `SELECT i.employee_id, coalesce(e.name, ''), coalesce(e.team, '') FROM (` + ids + `) AS i` +
 		db.joinEmployeeUnhinted(`i.employee_id`) + ` ORDER BY 1 LIMIT $7`
-	if people, err = collect(ctx, v, scanPerson, sql, args...); err == nil && len(people) > s.Limit {
+	if people, err = v.collect(ctx, scanPerson, sql, args...); err == nil && len(people) > s.Limit {
 		people = people[:s.Limit]
 		more = true
 	}

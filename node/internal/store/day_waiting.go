@@ -2,9 +2,9 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -37,7 +37,7 @@ func (db *DB) WaitingDays(ctx context.Context, home string, q *inbox.Query) (lis
 		) AS w` + db.joinEmployeeUnhinted(`w.employee_id`) + ` ORDER BY 1, 2 LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		db.planForArguments(v)
-		list, err = collect(ctx, v.last(), scanWaitingDay, sql, args...)
+		list, err = v.last().collect(ctx, scanWaitingDay, sql, args...)
 		return err
 	})
 	return list, err

@@ -2,12 +2,12 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/feed"
@@ -146,7 +146,7 @@ func writeRestoreMarkers(ctx context.Context, tx pgx.Tx, restored time.Time, cou
 // retentionDocument returns the document of the marker that replaces all changes up to the number last. It inherits the
 // lost spans of the markers among them, so that a lost cursor is refused even after its restore has expired.
 func retentionDocument(ctx context.Context, v *companyView, before string, last int64) (string, error) {
-	replaced, err := collect(ctx, v, pgx.RowTo[string],
+	replaced, err := v.collect(ctx, pgx.RowTo[string],
 		`SELECT t.document FROM changes AS t WHERE HERE(t) AND t.seq <= $4 AND t.kind = $5 ORDER BY t.seq`, last, feed.GapKind)
 	if err != nil {
 		return "", err

@@ -12,7 +12,7 @@ import (
 // finds those entries later. It must run before removeRows, because it needs the employee's e-mail address from the
 // roster, and the documents that show who made each request.
 func forgetAccounts(ctx context.Context, v *companyView, employee string) error {
-	accounts, err := collect(ctx, v, pgx.RowTo[string], `SELECT lower(t.actor) FROM audit AS t
+	accounts, err := v.collect(ctx, pgx.RowTo[string], `SELECT lower(t.actor) FROM audit AS t
 		WHERE HERE(t) AND `+auditAuthor+` = $4 AND `+bareActor+` <> $4
 		UNION SELECT lower(e.email) FROM employees AS e WHERE HERE(e) AND e.employee_id = $4 AND e.email > ''`, employee)
 	if err != nil {

@@ -3,10 +3,10 @@ package store
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"strconv"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -119,7 +119,7 @@ func (db *DB) History(ctx context.Context, home string, q *history.Query, look b
 			into(&owners, pgx.RowTo[string], v.queue(`SELECT e.employee_id FROM employees AS e WHERE HERE(e) AND e.roles LIKE '%owner%' LIMIT 1`))
 		}
 		sql, args := db.historySQL(q)
-		rows, err = collect(ctx, v.last(), scanEntry, entriesSQL(sql), args...)
+		rows, err = v.last().collect(ctx, scanEntry, entriesSQL(sql), args...)
 		return err
 	})
 	if len(owners) > 0 {

@@ -3,9 +3,9 @@ package store
 import (
 	"context"
 	"encoding/binary"
+	"encoding/json/v2"
 	"slices"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -57,7 +57,7 @@ func (db *DB) LogImport(ctx context.Context, by access.Actor, home string, impor
 			if self == "" || len(imported.Recent) == 0 {
 				continue
 			}
-			badges, err := collect(ctx, v, pgx.RowTo[string], `SELECT b.badge FROM badges AS b
+			badges, err := v.collect(ctx, pgx.RowTo[string], `SELECT b.badge FROM badges AS b
 				WHERE HERE(b) AND b.employee_id = $4 AND (b.valid_to IS NULL OR b.valid_to > now() - interval '1 hour')`, self)
 			if err != nil {
 				return err

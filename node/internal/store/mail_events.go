@@ -86,7 +86,7 @@ func scanEvent(row pgx.CollectableRow) (*notify.Notice, error) {
 func (db *DB) OpenNotices(ctx context.Context, home, company string, now time.Time) (c notify.Company, err error) {
 	var isNew bool
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		some, err := collect(ctx, v, pgx.RowTo[string], `SELECT e.email FROM employees AS e WHERE HERE(e) AND e.email > '' LIMIT 1`)
+		some, err := v.collect(ctx, pgx.RowTo[string], `SELECT e.email FROM employees AS e WHERE HERE(e) AND e.email > '' LIMIT 1`)
 		if err != nil || len(some) == 0 {
 			return err
 		}

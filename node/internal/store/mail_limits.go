@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/company/state"
@@ -24,7 +24,7 @@ func (db *DB) MailSuspended(ctx context.Context, company string, now time.Time) 
 func (db *DB) ReserveMail(ctx context.Context, company string, now time.Time, choose func([]notify.Slot) []notify.Slot) error {
 	return db.withMailSlots(ctx, company, func(ctx context.Context, v *companyView) error {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%' AND n.made_at < $4`, now.Add(-notify.SlotAge))
-		taken, err := collect(ctx, v, scanSlot,
+		taken, err := v.collect(ctx, scanSlot,
 			`SELECT n.notice, n.made_at, n.document FROM notices AS n WHERE HERE(n) AND n.notice LIKE 'slot/%'`)
 		if err != nil {
 			return err

@@ -3,11 +3,11 @@ package store
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/json/v2"
 	"fmt"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/notify"
@@ -62,7 +62,7 @@ func (db *DB) ClaimNotices(ctx context.Context, company string, list []*notify.N
 		if _, err := v.exec(ctx, `DELETE FROM notices AS n WHERE HERE(n) AND n.made_at < $4`, now.Add(-keepNotices)); err != nil {
 			return err
 		}
-		claimed, err = collect(ctx, v, scan, insertNoticesSQL+`DO UPDATE SET due_at = excluded.due_at WHERE n.due_at <= excluded.made_at
+		claimed, err = v.collect(ctx, scan, insertNoticesSQL+`DO UPDATE SET due_at = excluded.due_at WHERE n.due_at <= excluded.made_at
 			RETURNING employee_id, notice, document, made_at`, noticeArgs(list, now, until)...)
 		return err
 	})

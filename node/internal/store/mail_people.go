@@ -5,9 +5,9 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
+	"encoding/json/v2"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -36,7 +36,7 @@ func addressees(ctx context.Context, v *companyView, where string, employees []s
 }
 
 func readAddressees(ctx context.Context, v *companyView, where string, employees []string) ([]addressee, error) {
-	return collect(ctx, v, scanAddressee, `SELECT e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.roles, ''),
+	return v.collect(ctx, scanAddressee, `SELECT e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.roles, ''),
 		coalesce(e.managed_team, ''), e.active_to, coalesce(e.employment_gaps, ''), `+whereaboutsColumns+`,
 		coalesce((SELECT d.document FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.name = $5), '{}')
 		FROM employees AS e WHERE HERE(e) AND (`+where+`)`, employees, mailDocument)

@@ -9,9 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/notify"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
 )
 
@@ -19,7 +17,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 	inMailroom(t, func(t *testing.T, m *mailroom) {
 		apply := func(c change.Change) {
 			t.Helper()
-			_, err := m.DB.Apply(m.ctx, &change.Request{Change: roster.Change{Company: m.id}, By: anOperator}, c)
+			_, err := m.DB.Apply(m.ctx, &change.Request{Company: m.id, By: anOperator}, c)
 			m.must(err)
 		}
 		date := attendance.DateOf(time.Now()) + 3
@@ -28,7 +26,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 			apply(change.Drafts{Edit: &rota.DateChanges{List: []rota.DateChange{{Employee: "ana", Date: date, Shift: shift}, {Employee: "ben", Date: date, Shift: shift}}}})
 			apply(change.Publication{Week: &rota.Week{Employees: []string{"ana", "ben", "tom"}, Week: date}})
 		}
-		apply(change.RotaOptions{RotaOptions: settings.RotaOptions{Drafts: true, Sharing: true}})
+		apply(change.RotaOptions{Drafts: true, Sharing: true})
 		m.expect()
 		m.must(m.SetMailPreference(m.ctx, anOperator, m.id, "ben", notify.Preference{Off: true}))
 		publish(9)
@@ -47,7 +45,7 @@ func TestMailTellsPeopleWhatWasPublishedAndClaimed(t *testing.T) {
 		for _, table := range companyTables {
 			if table.name == "employee_documents" { // ana's offer and news, ben's news, tom's claim and news
 				m.must(m.readCurrent(m.ctx, m.id, func(ctx context.Context, v *companyView) error {
-					n, err := collect(ctx, v, pgx.RowTo[int], `SELECT count(*) FROM employee_documents AS t WHERE HERE(t) AND `+table.expired, (date + 1).Time())
+					n, err := v.collect(ctx, pgx.RowTo[int], `SELECT count(*) FROM employee_documents AS t WHERE HERE(t) AND `+table.expired, (date + 1).Time())
 					if err == nil && n[0] != 5 {
 						t.Errorf("%d documents expire with the date, want 5", n[0])
 					}

@@ -27,7 +27,7 @@ func (db *DB) operateAt(ctx context.Context, home region.Name, company string, c
 	if home == "" {
 		return new(change.Plan), notHome(0)
 	}
-	return planOrEmpty(db.Apply(ctx, &change.Request{Change: roster.Change{Company: company}, By: anOperator, Home: home}, c))
+	return planOrEmpty(db.Apply(ctx, &change.Request{Company: company, By: anOperator, Home: home}, c))
 }
 
 // planOrEmpty replaces the plan of a failed change with an empty one, so that callers can return a field of the plan

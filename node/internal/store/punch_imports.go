@@ -63,7 +63,7 @@ func (db *DB) Imports(ctx context.Context, home string, q ImportQuery) (list []*
 		AND ` + importMember("from") + ` <= $5::text AND (t.employee_id, t.name) > ($6::text, $7::text) ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		ids := 0
-		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (*undo.Record, error) {
+		list, err = v.last().collect(ctx, func(row pgx.CollectableRow) (*undo.Record, error) {
 			if ids >= q.MaxIDs {
 				return nil, nil
 			}
@@ -91,7 +91,7 @@ func (db *DB) ImportsOf(ctx context.Context, home, company string, employees, im
 	sql := `SELECT t.employee_id, CASE WHEN t.name = ANY ($5::text[]) THEN ` + ruleText("t") + ` ELSE ` + importHead + ` || '}' END` +
 		importsFrom + ` AND ` + ofEmployee
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v.last(), func(row pgx.CollectableRow) (*undo.Record, error) { return scanImport(company, row) }, sql, employees, names)
+		list, err = v.last().collect(ctx, func(row pgx.CollectableRow) (*undo.Record, error) { return scanImport(company, row) }, sql, employees, names)
 		return err
 	})
 	return list, err
@@ -133,6 +133,6 @@ func (db *DB) SaveImports(ctx context.Context, home, company string, put, gone [
 			return punch.Retryable(punch.Unavailable, time.Minute, "the company is moving to another region", nil)
 		}
 		v := homeView(tx, region.Name(home), company)
-		return saveDocuments(v, list, func(r *undo.Record) (employee, name string) { return r.Employee, importPrefix + r.Import })
+		return v.saveDocuments(list, func(r *undo.Record) (employee, name string) { return r.Employee, importPrefix + r.Import })
 	})
 }

@@ -34,7 +34,7 @@ func (db *DB) AddPlace(ctx context.Context, key punch.Key, subject string, place
 		Subject, Place string
 	}
 	err = db.withCompanyLock(ctx, controlLane, key.Company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		found, err := collect(ctx, v, pgx.RowToStructByPos[stored], placeOfPunchSQL, key.Employee, key.ID.Day(), [16]byte(key.ID))
+		found, err := v.collect(ctx, pgx.RowToStructByPos[stored], placeOfPunchSQL, key.Employee, key.ID.Day(), [16]byte(key.ID))
 		if err != nil {
 			return err
 		}

@@ -36,12 +36,12 @@ func (s *scannedPunch) targets() []any {
 }
 
 func (s *scannedPunch) stored(key punch.Key) *punch.Stored {
-	stored := &punch.Stored{Receipt: punch.Receipt{
+	stored := &punch.Stored{
 		Company: key.Company, Employee: key.Employee, ID: key.ID, Kind: punch.Kind(*s.Kind),
 		PunchedAt: s.PunchedAt.UTC(), ReceivedAt: s.ReceivedAt.UTC(), RecordedAt: s.RecordedAt.UTC(),
 		Zone: *s.Zone, UTCOffset: *s.UTCOffset, HomeRegion: *s.Home, EntryRegion: *s.EntryRegion, Sender: s.Sender,
 		Late: *s.Late, NeedsReview: *s.Review,
-	}}
+	}
 	if s.TraceID != nil {
 		stored.TraceID = *s.TraceID
 	}

@@ -76,7 +76,7 @@ func (db *DB) FindRows(ctx context.Context, company string, id punch.ID) (rows [
 func (db *DB) ChangesWith(ctx context.Context, home, company string, id punch.ID) (list []fold.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		// A punch counts on the day before or after its own, when a shift spans midnight.
-		list, err = collect(ctx, v, scanChange, `SELECT c.seq, c.kind, c.employee_id, c.work_date, c.document, c.changed_at FROM changes AS c
+		list, err = v.collect(ctx, scanChange, `SELECT c.seq, c.kind, c.employee_id, c.work_date, c.document, c.changed_at FROM changes AS c
 			WHERE HERE(c) AND c.work_date BETWEEN $4::date - 2 AND $4::date + 2
 				AND (strpos(c.document, $5) > 0 OR strpos(c.document, $6) > 0) ORDER BY c.seq`, id.Day(), id.String(), compact.ID(id.String()))
 		return err

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -240,7 +240,7 @@ func (db *DB) MarkSent(ctx context.Context, company string, list []*notify.Notic
 	err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
 		v.queue(`DELETE FROM notices AS n WHERE HERE(n) AND (n.made_at < $4 OR n.notice LIKE '`+sentPrefix+`%' AND n.made_at < $5)`,
 			now.Add(-keepNotices), now.Add(-keepSent))
-		marked, err = collect(ctx, v, scan, insertNoticesSQL+`DO NOTHING RETURNING employee_id, notice`,
+		marked, err = v.collect(ctx, scan, insertNoticesSQL+`DO NOTHING RETURNING employee_id, notice`,
 			employees, keys, slices.Repeat([]string{"{}"}, len(keys)), now, nil)
 		return err
 	})

@@ -194,7 +194,7 @@ func expandHere(sql, home, from string) string {
 }
 
 // collect reads all rows of a statement.
-func collect[T any](ctx context.Context, v *companyView, scan func(pgx.CollectableRow) (T, error), sql string, args ...any) ([]T, error) {
+func (v *companyView) collect[T any](ctx context.Context, scan func(pgx.CollectableRow) (T, error), sql string, args ...any) ([]T, error) {
 	rows, err := v.query(ctx, sql, args...)
 	if err != nil {
 		return nil, err

@@ -1,12 +1,11 @@
 package store
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"

@@ -2,11 +2,11 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -111,7 +111,7 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 		args = append(args, r.Only)
 	}
 	sql += among(&args, r.Among)
-	list, err := collect(ctx, v, scanStaff, sql+` ORDER BY e.employee_id LIMIT $5`, args...)
+	list, err := v.collect(ctx, scanStaff, sql+` ORDER BY e.employee_id LIMIT $5`, args...)
 	if err != nil || !bank.Exists(settings) {
 		return err
 	}
@@ -129,7 +129,7 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	}
 	for i := range list {
 		p := &list[i]
-		a := &bankAccount{Account: bank.Account{Employee: p.ID, Name: p.Name, Team: p.Team, Closed: r.closed}}
+		a := &bankAccount{Employee: p.ID, Name: p.Name, Team: p.Team, Closed: r.closed}
 		a.LastDays = p.LastDays(people.DatedZones(p, company.Settings, loc, current.Workplace))
 		r.byID[p.ID] = a
 		r.accounts = append(r.accounts, &a.Account)

@@ -2,11 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -49,7 +48,7 @@ func (db *DB) bankingToday(ctx context.Context, company string) (home string, to
 	var co board.Company
 	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
 		home = v.home
-		co.Settings, err = collect(ctx, v.last(), v.scanSettings, `SELECT `+ruleText("s")+` FROM settings AS s WHERE HERE(s)
+		co.Settings, err = v.last().collect(ctx, v.scanSettings, `SELECT `+ruleText("s")+` FROM settings AS s WHERE HERE(s)
 			AND EXISTS (SELECT 1 FROM settings AS t WHERE HERE(t) AND strpos(t.document, '"overtime_bank":') > 0) ORDER BY s.effective_from`)
 		return err
 	})
@@ -141,7 +140,7 @@ func (db *DB) carryBanks(ctx context.Context, company string, keptFrom attendanc
 // loadBank reads the bank from which a payout is taken, and the time off that is booked against it.
 func (l *factLoader) loadBank(ctx context.Context, n *change.NeedsBalance) error {
 	from, to := leave.InLieuReach(n.Today)
-	account, err := l.db.leaveAccount(ctx, l.v, board.Span{Scope: board.Scope{Company: l.v.company, Employee: n.Employee}, From: from, To: to}, false)
+	account, err := l.db.leaveAccount(ctx, l.v, board.Span{Company: l.v.company, Employee: n.Employee, From: from, To: to}, false)
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ func (db *DB) SetCalendarLink(ctx context.Context, by access.Actor, company, emp
 		if hash == "" {
 			return v.putEmployeeDocument(ctx, by, employee, calendarDocument, calendarLink{})
 		}
-		link := calendarLink{Link: rota.Link{Hash: hash}, Proof: credential.ProofOf(by)}
+		link := calendarLink{Hash: hash, Proof: credential.ProofOf(by)}
 		v.tx.Queue(`SELECT statement_timestamp()`).QueryRow(func(row pgx.Row) error { return row.Scan(&link.MadeAt) })
 		l := newCredentialLoader(v)
 		l.queuePeople(employee)

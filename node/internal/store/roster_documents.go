@@ -2,8 +2,7 @@ package store
 
 import (
 	"context"
-
-	"github.com/go-json-experiment/json"
+	"encoding/json/v2"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
@@ -42,7 +41,7 @@ func (v *companyView) putEmployeeDocument(ctx context.Context, by access.Actor, 
 }
 
 // saveDocuments writes changed records that are stored as people's documents, in two statements at most.
-func saveDocuments[K, V any](v *companyView, list []change.Delta[K, V], place func(K) (employee, name string)) error {
+func (v *companyView) saveDocuments[K, V any](list []change.Delta[K, V], place func(K) (employee, name string)) error {
 	var put, gone []cells
 	for _, c := range list {
 		employee, name := place(c.Key)

@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -44,7 +44,7 @@ func (db *DB) LeaveRequests(ctx context.Context, home string, q leave.Query) (li
 	filter(q.State != "", "r.state =", string(q.State))
 	filter(q.Before != attendance.ID{}, "r.request_id <", [16]byte(q.Before))
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v.last(), v.scanLeave, sql+` ORDER BY r.request_id DESC LIMIT $4`, args...)
+		list, err = v.last().collect(ctx, v.scanLeave, sql+` ORDER BY r.request_id DESC LIMIT $4`, args...)
 		return err
 	})
 	return list, err
@@ -52,7 +52,7 @@ func (db *DB) LeaveRequests(ctx context.Context, home string, q leave.Query) (li
 
 // LeaveAccount reads the leave of the span's employee.
 func (db *DB) LeaveAccount(ctx context.Context, home string, s board.Span) (a *leave.Account, err error) {
-	accounts, err := db.readLeave(ctx, home, s.Company, []leaveRead{{Span: fold.Span{Employee: s.Employee, From: s.From, To: s.To}}})
+	accounts, err := db.readLeave(ctx, home, s.Company, []leaveRead{{Employee: s.Employee, From: s.From, To: s.To}})
 	if err != nil {
 		return nil, err
 	}

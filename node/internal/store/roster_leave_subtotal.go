@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5/pgtype"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -52,7 +52,7 @@ type ledgerRead struct {
 // be read depends on the rules and on the subtotal, so it first guesses that the calendar year is enough, and reads again
 // until it has all that the account turns out to need.
 func (db *DB) LeaveLedger(ctx context.Context, home string, s board.Span, today attendance.Date) (*leave.Account, error) {
-	r := &ledgerRead{leaveRead: leaveRead{Span: calendarYear(s.Employee, s.To)}, yearStart: leave.NewYear(today.Time().Year())}
+	r := &ledgerRead{Span: calendarYear(s.Employee, s.To), yearStart: leave.NewYear(today.Time().Year())}
 	for {
 		if err := db.readLedger(ctx, home, s.Company, r); err != nil {
 			return nil, err

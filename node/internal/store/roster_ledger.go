@@ -2,9 +2,9 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -81,7 +81,7 @@ func (db *DB) Payouts(ctx context.Context, home string, q PayoutQuery) (list []l
 			AND strpos(t.document, '"kind":"` + attendance.BankedOvertime + `"') = 0 AND (t.employee_id, t.name) > ($6::text, $7::text)` + among(&args, q.Among) + `
 		ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v.last(), v.scanBalanceEntry, sql, args...)
+		list, err = v.last().collect(ctx, v.scanBalanceEntry, sql, args...)
 		return err
 	})
 	return list, err
@@ -223,10 +223,10 @@ func (db *DB) closeLeave(ctx context.Context, home, company string, keptFrom att
 	}
 	years := policy.YearStarts
 	year := years.YearOf(keptFrom - 1)
-	s := board.Span{Scope: board.Scope{Company: company}, From: years.First(year), To: years.Last(year)}
+	s := board.Span{Company: company, From: years.First(year), To: years.Last(year)}
 	var people []string
 	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
-		people, err = collect(ctx, v, pgx.RowTo[string], `SELECT e.employee_id FROM employees AS e WHERE HERE(e)
+		people, err = v.collect(ctx, pgx.RowTo[string], `SELECT e.employee_id FROM employees AS e WHERE HERE(e)
 			AND NOT EXISTS (SELECT 1 FROM erasures AS x WHERE HERE(x) AND x.employee_id = '' AND x.kept_from > $4)
 			AND (EXISTS (SELECT 1 FROM company_documents AS c WHERE HERE(c) AND c.name = $5)
 				OR EXISTS (SELECT 1 FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.name = $5))`,

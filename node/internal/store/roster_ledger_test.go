@@ -38,7 +38,7 @@ func TestLedgersSurviveRetention(t *testing.T) {
 			must(nil, fold.Settlement{Home: foldHome, Company: company, From: date + 4, To: date + 4, Balances: true}.Run(s.ctx, Present{s.DB}))
 			list, err := s.FlexitimeBalances(s.ctx, home, ledger.FlexitimeQuery{Company: company, Date: date + 4, Limit: 1})
 			must(list, err)
-			next := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, From: leave.NewYear(year + 1), To: leave.NewYear(year+2) - 1}
+			next := board.Span{Company: company, Employee: "anna", From: leave.NewYear(year + 1), To: leave.NewYear(year+2) - 1}
 			a, err := s.DB.LeaveLedger(s.ctx, home, next, next.To)
 			must(a, err)
 			hours, days := *list[0].Seconds/3600, *a.Balances()[0].Remaining
@@ -74,7 +74,7 @@ func TestRetentionClosesALeaveYearFromApril(t *testing.T) {
 		if err := s.closeLeave(s.ctx, string(foldHome), company, leave.NewYear(2021)+31); err != nil {
 			t.Fatal(err)
 		}
-		span := board.Span{Scope: board.Scope{Company: company, Employee: "anna"}, To: leave.NewYear(2022)}
+		span := board.Span{Company: company, Employee: "anna", To: leave.NewYear(2022)}
 		a, err := s.DB.LeaveLedger(s.ctx, string(foldHome), span, span.To)
 		if err != nil {
 			t.Fatal(err)

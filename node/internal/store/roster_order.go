@@ -98,7 +98,7 @@ func (db *DB) keyNames(ctx context.Context, company string) (done bool) {
 	for began := time.Now(); err == nil && !done && time.Since(began) < keyPatience; {
 		err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			db.planForArguments(v)
-			unkeyed, err := collect(ctx, v, pgx.RowToStructByPos[struct{ ID, Name string }], unkeyedSQL(`$4::int8`), keyBatch)
+			unkeyed, err := v.collect(ctx, pgx.RowToStructByPos[struct{ ID, Name string }], unkeyedSQL(`$4::int8`), keyBatch)
 			done = len(unkeyed) < keyBatch
 			var ids, keys, keyedNames []string
 			for _, person := range unkeyed {

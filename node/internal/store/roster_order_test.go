@@ -50,8 +50,10 @@ func TestNamesSortAndMatchWithoutCaseAndAccents(t *testing.T) {
 			return ids
 		}
 		today := func(search string) (ids []string) {
-			q := board.Query{Date: date, Search: search, Limit: 9}
-			q.Company = change.Company
+			q := board.Query{
+				Date: date, Search: search, Limit: 9,
+				Company: change.Company,
+			}
 			page, _, err := s.Board(s.ctx, home, q, fresh)
 			must(err)
 			for _, row := range page.Rows {

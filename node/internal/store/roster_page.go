@@ -2,6 +2,8 @@ package store
 
 import (
 	"context"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,8 +11,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -32,7 +32,7 @@ func (db *DB) RosterPage(ctx context.Context, home string, q roster.Query, look 
 		return page, 0, err
 	}
 	age, err = db.readCompany(ctx, home, q.Company, look, func(ctx context.Context, v *companyView) error {
-		rows, err := collect(ctx, v.last(), func(row pgx.CollectableRow) ([]any, error) { return row.Values() }, sql, args...)
+		rows, err := v.last().collect(ctx, func(row pgx.CollectableRow) ([]any, error) { return row.Values() }, sql, args...)
 		if err != nil {
 			return err
 		}

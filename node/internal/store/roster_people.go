@@ -32,7 +32,7 @@ func (db *DB) RosterPeople(ctx context.Context, home string, q roster.PeopleQuer
 		args = []any{q.After, q.Employee}
 	}
 	age, err = db.readCompany(ctx, home, q.Company, look, func(ctx context.Context, v *companyView) error {
-		list, err = collect(ctx, v, func(row pgx.CollectableRow) (p roster.Person, err error) {
+		list, err = v.collect(ctx, func(row pgx.CollectableRow) (p roster.Person, err error) {
 			err = row.Scan(&p.Employee, &p.Name, &p.PIN, &p.CodeSecret)
 			return p, err
 		}, sql, args...)

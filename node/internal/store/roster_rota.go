@@ -67,7 +67,7 @@ func (db *DB) planOf(ctx context.Context, v *companyView, people []board.Person,
 
 func (db *DB) rotaOf(ctx context.Context, v *companyView, people []board.Person, from, to attendance.Date) (rota.Page, error) {
 	rules := v.queueRules()
-	members, err := db.rotaMembers(ctx, v, board.Span{Scope: board.Scope{Company: v.company}, From: from, To: to}, people)
+	members, err := db.rotaMembers(ctx, v, board.Span{Company: v.company, From: from, To: to}, people)
 	return rota.Page{Rules: *rules, Members: members}, err
 }
 

@@ -79,7 +79,7 @@ func (l *factLoader) loadRota(ctx context.Context, n *change.Needs) (spans []fol
 }
 
 func (v *companyView) writeRota(list []change.Delta[rota.Key, rota.Document]) error {
-	return saveDocuments(v, list, func(k rota.Key) (employee, name string) { return k.Employee, k.Name() })
+	return v.saveDocuments(list, func(k rota.Key) (employee, name string) { return k.Employee, k.Name() })
 }
 
 // noticeRota queues messages if the company has any channel. A person has one notice of each kind for a date, so a
@@ -90,7 +90,7 @@ func (v *companyView) noticeRota(list []rota.Notice) {
 	}
 	notices := make([]*notify.Notice, len(list))
 	for i, n := range list {
-		notices[i] = &notify.Notice{Employee: n.Employee, Kind: notify.Kind(n.Kind), Ref: n.Date.String(), Progress: notify.Progress{Shifts: n.Shifts}}
+		notices[i] = &notify.Notice{Employee: n.Employee, Kind: notify.Kind(n.Kind), Ref: n.Date.String(), Shifts: n.Shifts}
 	}
 	v.queue(`INSERT INTO notices (crdb_region, company_id, employee_id, notice, document, made_at, due_at)
 		SELECT $1::text::crdb_internal_region, $3::text, u.employee, u.notice, u.document, $7::timestamptz, $7::timestamptz

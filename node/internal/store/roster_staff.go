@@ -64,7 +64,7 @@ func readStaff(ctx context.Context, v *companyView, q *people.Query, by nameOrde
 	}
 	sql := `SELECT ` + staffColumns + ` FROM employees AS e WHERE ` + strings.Join(where, " AND ") +
 		` ORDER BY ` + by.key + `, e.employee_id LIMIT ` + param(q.Limit, "int8")
-	return collect(ctx, v, scanStaff, sql, args...)
+	return v.collect(ctx, scanStaff, sql, args...)
 }
 
 const staffColumns = `e.employee_id, e.name, e.team, coalesce(e.email, ''), coalesce(e.zone, ''), coalesce(e.pin_hash, ''),
@@ -95,7 +95,7 @@ func (db *DB) Teams(ctx context.Context, home string, s board.Scope, look board.
 	args := []any{people.MaxTeams}
 	sql := `SELECT DISTINCT e.team FROM employees AS e WHERE HERE(e) AND e.team <> ''` + among(&args, s.Among) + ` ORDER BY e.team LIMIT $4::int8`
 	age, err = db.readCompany(ctx, home, s.Company, look, func(ctx context.Context, v *companyView) error {
-		teams, err = collect(ctx, v.last(), pgx.RowTo[string], sql, args...)
+		teams, err = v.last().collect(ctx, pgx.RowTo[string], sql, args...)
 		return err
 	})
 	keys := make(map[string]string, len(teams))

@@ -2,8 +2,8 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -78,7 +78,7 @@ func (db *DB) WageCurrency(ctx context.Context, company string) (currency string
 // WageRates reads some people's rates as they are now, by employee.
 func (db *DB) WageRates(ctx context.Context, home, company string, employees []string) (rates map[string]wages.Rates, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		rates = documentsOf[wages.Rates](v, wages.Document, employees)
+		rates = v.documentsOf[wages.Rates](wages.Document, employees)
 		return nil
 	})
 	return rates, err
@@ -99,7 +99,7 @@ func (db *DB) PlansAndRates(
 ) (page rota.Page, rates map[string]wages.Rates, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		ids, _ := byEmployee(people)
-		rates = documentsOf[wages.Rates](v, wages.Document, ids)
+		rates = v.documentsOf[wages.Rates](wages.Document, ids)
 		page, err = db.planOf(ctx, v.last(), people, from, to, true)
 		return err
 	})
@@ -107,7 +107,7 @@ func (db *DB) PlansAndRates(
 }
 
 // documentsOf queues the read of one document of each of some employees. The result is filled when the queue is flushed.
-func documentsOf[T any](v *companyView, name string, employees []string) map[string]T {
+func (v *companyView) documentsOf[T any](name string, employees []string) map[string]T {
 	found := make(map[string]T)
 	var employee, document string
 	q := v.queue(`SELECT t.employee_id, `+ruleText("t")+` FROM employee_documents AS t WHERE HERE(t) AND `+ofEmployee+` AND t.name = $5`, employees, name)
@@ -122,8 +122,8 @@ func documentsOf[T any](v *companyView, name string, employees []string) map[str
 
 func (l *factLoader) queueWages(n *change.Needs) {
 	if len(n.Wages) > 0 {
-		l.Wages = documentsOf[wages.Rates](l.v, wages.Document, distinct(n.Wages))
-		l.WageHistory = documentsOf[[]wages.Change](l.v, wages.HistoryDocument, distinct(n.Wages))
+		l.Wages = l.v.documentsOf[wages.Rates](wages.Document, distinct(n.Wages))
+		l.WageHistory = l.v.documentsOf[[]wages.Change](wages.HistoryDocument, distinct(n.Wages))
 	}
 	if n.WageOptions {
 		var document string
@@ -144,10 +144,10 @@ func (v *companyView) writeWages(p *change.Plan) error {
 		}
 		v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, c.Key, text, storedrules.CurrentVersion)
 	}
-	if err := saveDocuments(v, p.Wages, func(employee string) (string, string) { return employee, wages.Document }); err != nil {
+	if err := v.saveDocuments(p.Wages, func(employee string) (string, string) { return employee, wages.Document }); err != nil {
 		return err
 	}
-	return saveDocuments(v, p.WageHistory, func(employee string) (string, string) { return employee, wages.HistoryDocument })
+	return v.saveDocuments(p.WageHistory, func(employee string) (string, string) { return employee, wages.HistoryDocument })
 }
 
 // forgetRateSetters takes erased people's ids out of the history of the rates that they have set for others.

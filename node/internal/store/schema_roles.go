@@ -239,8 +239,8 @@ func missingGrants(ctx context.Context, conn *pgx.Conn, own []string) (statement
 			continue
 		}
 		role, rest, _ := strings.Cut(line, " ")
-		cut := strings.LastIndex(rest, " ")
-		statements = append(statements, "REVOKE "+rest[cut+1:]+" ON TABLE "+pgx.Identifier{rest[:cut]}.Sanitize()+" FROM "+role)
+		table, privilege, _ := strings.CutLast(rest, " ")
+		statements = append(statements, "REVOKE "+privilege+" ON TABLE "+pgx.Identifier{table}.Sanitize()+" FROM "+role)
 	}
 	return statements, nil
 }

@@ -79,7 +79,7 @@ func TestTheNodeRole(t *testing.T) {
 		}
 		change := roster.Change{Company: company}
 		for _, remove := range []bool{false, true} {
-			absence := roster.Absence{Employee: "anna", Remove: remove, Absence: attendance.Absence{Date: mustDate(t, "2026-06-01"), Kind: "sick", Part: attendance.Full}}
+			absence := roster.Absence{Employee: "anna", Remove: remove, Date: mustDate(t, "2026-06-01"), Kind: "sick", Part: attendance.Full}
 			if out, err := db.SaveAbsences(s.ctx, change, []roster.Absence{absence}); err != nil || out[0].Err != nil || out[0].State == roster.Unchanged {
 				t.Errorf("roster: %+v, %v", out, err)
 			}

@@ -48,7 +48,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		today, home, fresh := attendance.DateOf(time.Now().UTC()), string(foldHome), board.Look{Fresh: true}
 		c, settings := s.ruledOffice(today)
-		span := board.Span{Scope: board.Scope{Company: c.Company, Employee: "anna"}, From: today, To: today}
+		span := board.Span{Company: c.Company, Employee: "anna", From: today, To: today}
 		span.Limit = 9
 		visit := VisitQuery{Company: c.Company, Employee: "anna", Now: time.Now(), Look: fresh}
 		page := func(kind roster.Kind) error {

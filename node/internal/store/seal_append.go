@@ -2,11 +2,11 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/seal"
@@ -207,7 +207,7 @@ func (s *sealStep) amend(ctx context.Context, periods []seal.Period) (*seal.Peri
 		Date time.Time
 		Seq  int64
 	}
-	dates, err := collect(ctx, s.v, pgx.RowToStructByPos[adjusted], `SELECT a.work_date, max(a.seq) FROM adjustments AS a WHERE HERE(a) GROUP BY 1`)
+	dates, err := s.v.collect(ctx, pgx.RowToStructByPos[adjusted], `SELECT a.work_date, max(a.seq) FROM adjustments AS a WHERE HERE(a) GROUP BY 1`)
 	if err != nil {
 		return nil, err
 	}
@@ -241,7 +241,7 @@ func (s *sealStep) nextAmended(ctx context.Context, p *seal.Period, adjusted boo
 		if at.Pass == 0 {
 			at.Pass = s.lock.nextSeq
 		}
-		ids, err = collect(ctx, s.v, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $4
+		ids, err = s.v.collect(ctx, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND a.employee_id > $4
 			AND a.work_date BETWEEN $5 AND $6 AND a.seq >= $7 AND a.seq < $8 ORDER BY 1 LIMIT $9`,
 			at.After, p.From.Time(), p.To.Time(), at.Through, at.Pass, sealBatch)
 		if err != nil {
@@ -256,7 +256,7 @@ func (s *sealStep) nextAmended(ctx context.Context, p *seal.Period, adjusted boo
 	if err != nil {
 		return nil, err
 	}
-	recent, err := collect(ctx, s.v, pgx.RowToStructByPos[seal.Recent], `SELECT t.employee_id, count(*),
+	recent, err := s.v.collect(ctx, pgx.RowToStructByPos[seal.Recent], `SELECT t.employee_id, count(*),
 		sum(coalesce(octet_length(t.body), 0) + octet_length(t.disclosures)), max(t.sealed_at) FROM seals AS t
 		WHERE HERE(t) AND t.employee_id = ANY ($4::text[]) AND t.period = $5 AND t.kind = 'amendment' AND t.sealed_at BETWEEN $6 AND $7 GROUP BY 1`,
 		candidates, p.Name, s.now.Add(-seal.RecentFor), s.now)

@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/v2"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -121,7 +121,7 @@ func (db *DB) SealedPeople(ctx context.Context, home, company, after string, lim
 		return `(SELECT DISTINCT t.employee_id FROM ` + table + ` AS t WHERE HERE(t) AND t.employee_id > $4 ORDER BY t.employee_id LIMIT $5)`
 	}
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
-		ids, err = collect(ctx, v.last(), pgx.RowTo[string],
+		ids, err = v.last().collect(ctx, pgx.RowTo[string],
 			`SELECT employee_id FROM (`+of("days")+` UNION `+of("employees")+` UNION `+of("seals")+`) AS e ORDER BY employee_id LIMIT $5`, after, limit)
 		return err
 	})

@@ -3,11 +3,11 @@ package store
 import (
 	"cmp"
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"strconv"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 	"golang.org/x/mod/sumdb/tlog"
 

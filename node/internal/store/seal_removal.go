@@ -2,10 +2,10 @@ package store
 
 import (
 	"context"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"time"
 
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -63,7 +63,7 @@ func (v *companyView) queueRemovalsWhere(whose string, args ...any) *seal.Remova
 func (db *DB) expireStatements(ctx context.Context, company string, keptFrom attendance.Date) (total int, err error) {
 	for n := erasureBatch; n == erasureBatch && err == nil; total += n {
 		err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-			leaves, err := collect(ctx, v, pgx.RowTo[int64], `SELECT t.leaf FROM seals AS t WHERE HERE(t) AND `+expiredStatements+` LIMIT $5`,
+			leaves, err := v.collect(ctx, pgx.RowTo[int64], `SELECT t.leaf FROM seals AS t WHERE HERE(t) AND `+expiredStatements+` LIMIT $5`,
 				keptFrom.Time(), erasureBatch)
 			if n = len(leaves); err == nil && n > 0 {
 				_, err = v.removeStatements(ctx, seal.Expired, `t.leaf = ANY ($4::int8[])`, leaves)
@@ -76,7 +76,7 @@ func (db *DB) expireStatements(ctx context.Context, company string, keptFrom att
 
 // exportedStatements returns an employee's rows with their bodies expanded.
 func exportedStatements(ctx context.Context, v *companyView, employee string) ([]string, error) {
-	return collect(ctx, v, func(row pgx.CollectableRow) (string, error) {
+	return v.collect(ctx, func(row pgx.CollectableRow) (string, error) {
 		r, err := scanSeal(row)
 		if err != nil {
 			return "", err

@@ -96,7 +96,7 @@ func (r *ownVisit) compose(finalized bool) (v *Visit, err error) {
 	p := r.person
 	profile := r.company.profile
 	v = &Visit{
-		Company: board.Company{Settings: r.rules.Settings, Sources: r.sources()}, CompanyName: profile.Name, Name: p.name,
+		Settings: r.rules.Settings, Sources: r.sources(), CompanyName: profile.Name, Name: p.name,
 		Staying: p.rostered && p.to.IsZero() && p.gaps == "", Flexitime: p.flexitime, Rota: profile.Rota["drafts"] || profile.Rota["sharing"],
 		Versions: Versions{}, Latest: r.latest(),
 	}

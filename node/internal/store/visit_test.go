@@ -1,6 +1,7 @@
 package store
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"reflect"
 	"slices"
@@ -8,8 +9,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"

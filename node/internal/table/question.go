@@ -88,15 +88,15 @@ func (r *Reader) givenAnswers() (map[int]map[string]string, error) {
 	}
 	given := make(map[int]map[string]string)
 	for _, option := range r.opts.Means {
-		equals := strings.LastIndexByte(option, '=')
-		index, value := r.header.cutColumn(option[:max(0, equals)])
-		if index < 0 {
+		cell, meaning, found := strings.CutLast(option, "=")
+		index, value := r.header.cutColumn(cell)
+		if !found || index < 0 {
 			return nil, errorf(BadOption, "--means %q must have the form HEADER:VALUE=MEANING; the header has %s", clip(option), quoted(r.header.cells))
 		}
 		if given[index] == nil {
 			given[index] = make(map[string]string)
 		}
-		given[index][kindKey(value)] = strings.TrimSpace(option[equals+1:])
+		given[index][kindKey(value)] = strings.TrimSpace(meaning)
 	}
 	return given, nil
 }

@@ -19,13 +19,13 @@ func labelOffset(label string) time.Duration {
 // CutZoneLabel splits a cell such as "8:00:00 AM CST" into the normalised time and the abbreviation of its zone. It
 // returns any other cell unchanged.
 func CutZoneLabel(text string, order DateOrder) (rest, label string) {
-	space := strings.LastIndexByte(text, ' ')
-	label = strings.ToUpper(text[space+1:])
-	if _, known := labelHours[label]; !known || space < 0 {
+	before, label, _ := strings.CutLast(text, " ")
+	label = strings.ToUpper(label)
+	if _, known := labelHours[label]; !known {
 		return text, ""
 	}
-	column := boundColumn{Column: Column{Type: Time}}
-	rest, err := column.readDate(text[:space], &dateEvidence{given: order})
+	column := boundColumn{Type: Time}
+	rest, err := column.readDate(before, &dateEvidence{given: order})
 	if err != nil {
 		return text, ""
 	}

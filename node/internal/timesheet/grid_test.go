@@ -12,17 +12,17 @@ import (
 func TestRowsAreRoundedAndKeepAdjustmentsApart(t *testing.T) {
 	date, _ := attendance.ParseDate("2026-03-02")
 	people := []board.Person{{
-		Days: []board.StoredDay{{Day: attendance.Day{
+		Days: []board.StoredDay{{
 			Date: date, Marks: []attendance.Mark{attendance.MarkCorrected, attendance.MarkLate, attendance.MarkLongDay},
 			Totals:        attendance.Totals{Worked: 3500, OvertimeDaily: 500, OvertimeDailyRounded: 600, OvertimeWeeklyRounded: 300},
 			Rounding:      &attendance.Rounding{Minutes: 15, Mode: attendance.RoundUp},
 			AbsenceTotals: []attendance.AbsenceTotal{{Kind: "leave", Seconds: 60}, {Kind: "sick", Seconds: 120}},
-		}}},
+		}},
 		Adjustments: []board.Adjustment{
 			{WorkDate: date - 9, Document: []byte(`{"booked_on": "2026-03-02", "worked_rounded_seconds": -900}`)},
 			{WorkDate: date, Document: []byte(`{"booked_on": "2026-04-01", "worked_rounded_seconds": 1800}`)},
 		},
-	}, {Days: []board.StoredDay{{Day: attendance.Day{Date: date, Marks: []attendance.Mark{attendance.MarkCorrected}}}}}}
+	}, {Days: []board.StoredDay{{Date: date, Marks: []attendance.Mark{attendance.MarkCorrected}}}}}
 	q := GridQuery{From: date, To: date, Filter: summary.AnyException}
 	rows, err := q.Rows(people)
 	if err != nil || len(rows) != 1 {

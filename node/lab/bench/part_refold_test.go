@@ -10,7 +10,7 @@ func TestAMinuteWithoutARefoldIsVoid(t *testing.T) {
 		before, after float64
 		void          bool
 	}{{900, 400, false}, {900, 900, false}, {900, 0, true}, {0, 0, true}, {0, 400, true}} {
-		minute := trial{answers: answers{sent: 1000, receipts: 999, reads: 970}, lasted: time.Minute, datesToRefold: c.after}
+		minute := trial{sent: 1000, receipts: 999, reads: 970, lasted: time.Minute, datesToRefold: c.after}
 		var run partRun
 		run.addRefold(&minute, c.before)
 		for key, want := range map[string]float64{"refold.presses": 0.999, "refold.reads": 0.97} {

@@ -12,7 +12,7 @@ import (
 // simulated returns a contender that holds a probe up to one rate, and a whole trial up to another. The further a rate is
 // above its limit, the sooner it fails, and a failure is followed by a backlog of folds.
 func simulated(start, probeLimit, limit float64) *contender {
-	c := &contender{name: "node", search: search{next: start}}
+	c := &contender{name: "node", next: start}
 	c.try = func(_ context.Context, rate float64, length time.Duration) (trial, error) {
 		t := trial{rate: rate, lasted: length, busy: 0.9 * rate / probeLimit}
 		most := limit
@@ -64,10 +64,10 @@ func TestTheTimeOfTheShortestSearchGivesAUsefulResult(t *testing.T) {
 func TestANodeThatHoldsNothingEndsInTimeAndSaysSo(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const allowed = 3 * time.Minute
-		c := &contender{name: "node", search: search{next: 1000}}
+		c := &contender{name: "node", next: 1000}
 		c.try = func(_ context.Context, rate float64, length time.Duration) (trial, error) {
 			time.Sleep(length)
-			return trial{rate: rate, lasted: length, answers: answers{failure: "the days fell behind"}}, nil
+			return trial{rate: rate, lasted: length, failure: "the days fell behind"}, nil
 		}
 		began := time.Now()
 		c.run(t.Context(), time.Minute, allowed)
@@ -92,7 +92,7 @@ func TestANodeThatHoldsNothingEndsInTimeAndSaysSo(t *testing.T) {
 func TestASearchOfABrokenNodeEndsWithItsError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gone := errors.New("the node is gone")
-		broken := &contender{name: "broken", search: search{next: 1000}}
+		broken := &contender{name: "broken", next: 1000}
 		broken.try = func(context.Context, float64, time.Duration) (trial, error) { return trial{}, gone }
 		broken.run(t.Context(), time.Minute, 9*time.Minute)
 
@@ -105,7 +105,7 @@ func TestASearchOfABrokenNodeEndsWithItsError(t *testing.T) {
 }
 
 func TestAProbeThatNeedsMoreCPUThanItHasFails(t *testing.T) {
-	c := &contender{search: search{next: 1000}}
+	c := &contender{next: 1000}
 	c.try = func(_ context.Context, rate float64, length time.Duration) (trial, error) {
 		return trial{rate: rate, lasted: length, busy: 1.2}, nil
 	}

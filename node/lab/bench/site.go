@@ -47,7 +47,7 @@ func (s *session) siteWith(binary string, p population) *site {
 func (s *session) siteOf(binary string, p population) *site {
 	cmd := *s.cmd
 	cmd.Binary = binary
-	return &site{session: &session{cmd: &cmd, engine: s.engine, say: s.say}, population: p, cached: cached{built: time.Now()}}
+	return &site{session: &session{cmd: &cmd, engine: s.engine, say: s.say}, population: p, built: time.Now()}
 }
 
 // closeSites stops all sites.

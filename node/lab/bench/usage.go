@@ -50,7 +50,8 @@ func readStat(pid int) (stat, error) {
 	}
 	// proc(5): the name in parentheses may contain spaces. Behind it ppid is the second field, and cutime and cstime
 	// are the fields 14 and 15.
-	fields := bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
+	_, afterName, _ := bytes.CutLast(text, []byte(")"))
+	fields := bytes.Fields(afterName)
 	if len(fields) < 15 {
 		return stat{}, fmt.Errorf("%s: %q", name, text)
 	}

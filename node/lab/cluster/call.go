@@ -2,14 +2,13 @@ package cluster
 
 import (
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // callTimeout is a node's own limit for a read and for a change of attendance, and some more.

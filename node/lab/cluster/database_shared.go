@@ -1,11 +1,10 @@
 package cluster
 
 import (
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"path/filepath"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/certs"
 )

@@ -2,13 +2,12 @@ package cluster
 
 import (
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"os/exec"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Filter is a firewall between one region and the others: the chains of an nftables table in the region's network

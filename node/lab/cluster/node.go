@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
@@ -11,8 +12,6 @@ import (
 	"sync"
 	"syscall"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Node is one node over its restarts. Its methods may run at the same time, except Stop, Kill and Restart of one node.

@@ -213,8 +213,8 @@ func startLater(t *testing.T, file string, state *cluster.State) {
 		}
 	}
 	mustCommand("eu-west-n1 runs already", start.Run)
-	mustCommand("nothing to stop", (&stopNodes{Region: "eu-west", ended: ended{Cluster: file, Dir: "/another"}}).Run)
-	mustCommand("stays", (&stopServer{Region: "eu-west", ended: ended{Cluster: file}}).Run)
+	mustCommand("nothing to stop", (&stopNodes{Region: "eu-west", Cluster: file, Dir: "/another"}).Run)
+	mustCommand("stays", (&stopServer{Region: "eu-west", Cluster: file}).Run)
 	start.With = `["log-level"]`
 	if err := start.Run(t.Context(), io.Discard); err == nil || !strings.Contains(err.Error(), "--with") {
 		t.Errorf("with settings that are none: %v", err)
@@ -274,7 +274,7 @@ func usePlain(t *testing.T, file string, state *cluster.State) {
 	t.Helper()
 	ledger := filepath.Join(t.TempDir(), "plain.jsonl")
 	var out strings.Builder
-	rush := &Load{Load: smallLoad(), Stress: load.Stress{Client: load.Plain, Presses: 4, Impatience: 20 * time.Second}, Cluster: file, Ledger: ledger, JSON: true}
+	rush := &Load{Load: smallLoad(), Client: load.Plain, Presses: 4, Impatience: 20 * time.Second, Cluster: file, Ledger: ledger, JSON: true}
 	if err := rush.Run(t.Context(), &out); err != nil && !errors.Is(err, load.ErrVoid) { // a busy machine is late
 		t.Fatalf("rush of plain clients: %v\n%s", err, &out)
 	}

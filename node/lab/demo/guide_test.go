@@ -80,7 +80,7 @@ func startCafe(t *testing.T) string {
 		t.Fatal(err)
 	}
 	up := &Up{
-		Setup:        cluster.Setup{Engine: quickest(), NodesPerRegion: 2, CompaniesPerRegion: 1, Binary: mustBinary(t)},
+		Engine: quickest(), NodesPerRegion: 2, CompaniesPerRegion: 1, Binary: mustBinary(t),
 		State:        filepath.Join(dir, ".run", "cluster.json"),
 		Sample:       true,
 		SamplePeople: 25,

@@ -2,11 +2,10 @@ package demo
 
 import (
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )

@@ -52,7 +52,7 @@ func TestCrossed(t *testing.T) {
 
 func TestVerdict(t *testing.T) {
 	good := func() (load.Result, audit.Report) {
-		return load.Result{Counts: load.Counts{Sent: 2, Acknowledged: 2}}, audit.Report{Sent: 2, Acknowledged: 2}
+		return load.Result{Sent: 2, Acknowledged: 2}, audit.Report{Sent: 2, Acknowledged: 2}
 	}
 	result, report := good()
 	if err := verdict(&result, &report, 0); err != nil {

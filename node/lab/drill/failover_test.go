@@ -58,7 +58,7 @@ func TestDrillsThatLoseADatabaseChoosePatroni(t *testing.T) {
 		{"payday", cluster.Postgres, cluster.Postgres},
 		{"switchover", cluster.Postgres, ""},
 	} {
-		command, sc := &Command{Setup: cluster.Setup{Engine: c.flag}}, mustFind(t, c.name)
+		command, sc := &Command{Engine: c.flag}, mustFind(t, c.name)
 		err := command.chooseEngine(&sc)
 		if command.Engine != c.want || (err != nil) != (c.want == "") || (sc.Bounds.Resumed > 0) != (c.want == cluster.Patroni) {
 			t.Errorf("%s with --engine %q: engine %q, bounds %+v, %v; want engine %q", c.name, c.flag, command.Engine, sc.Bounds, err, c.want)

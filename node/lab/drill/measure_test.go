@@ -182,7 +182,7 @@ func TestJudge(t *testing.T) {
 		{"a quarantine that is not empty", Bounds{}, func(o *Outcome) { o.Outboxes = &Outboxes{Kept: 3, Flushed: 2, Refused: 1} }, "in a quarantine"},
 		{"an outbox that forgot beside a plain client", Bounds{}, func(o *Outcome) {
 			o.Outboxes, o.Ledger.Unresolved = &Outboxes{Kept: 3, Flushed: 2}, 3
-			o.Plain = &Plain{Presses: load.Presses{Sent: 7, Acknowledged: 5}}
+			o.Plain = &Plain{Sent: 7, Acknowledged: 5}
 		}, "without an answer"},
 		{"an outbox that forgot", Bounds{}, func(o *Outcome) { o.Outboxes, o.Ledger.Unresolved = &Outboxes{Kept: 3, Flushed: 2}, 1 }, "without an answer"},
 		{"an overload that was carried", stampedes, func(o *Outcome) { o.Overloads = overloads(0.9, 5*second) }, ""},

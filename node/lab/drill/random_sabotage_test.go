@@ -30,8 +30,10 @@ func TestCatchesPlantedFaultsWithARandomSchedule(t *testing.T) {
 			if first := scheduleOf(c.seed)[0].String(); !strings.HasPrefix(first, c.fault) {
 				t.Fatalf("seed %d begins with %s: choose one that begins with %s", c.seed, first, c.fault)
 			}
-			drill := Command{Name: randomName, Seed: &c.seed, Faults: 1, Out: t.TempDir()}
-			drill.Binary = mustSabotage(t, withClock, c.edits...)
+			drill := Command{
+				Name: randomName, Seed: &c.seed, Faults: 1, Out: t.TempDir(),
+				Binary: mustSabotage(t, withClock, c.edits...),
+			}
 			var report strings.Builder
 			err := drill.Run(t.Context(), &report)
 			if errors.Is(err, ErrSkipped) {

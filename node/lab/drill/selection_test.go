@@ -166,7 +166,7 @@ func TestPointedAtARunningCluster(t *testing.T) {
 	file, out := mustDescribe(t, &s.state), t.TempDir()
 	told := filepath.Join(t.TempDir(), "told")
 	c := &Command{
-		Name: "freeze-node", Setup: cluster.Setup{Binary: mustBinary(t)}, Cluster: file, Region: s.state.Regions[1], Rate: testRate, Out: out, // without Settle it waits for no recovery
+		Name: "freeze-node", Binary: mustBinary(t), Cluster: file, Region: s.state.Regions[1], Rate: testRate, Out: out, // without Settle it waits for no recovery
 		Before: time.Second, During: time.Second, After: time.Second,
 		Inject: fmt.Sprintf(`echo "$PUNCHCLOCK_LAB_DRILL_REGION" >%s && kill -STOP %d`, told, s.environment.Region(s.state.Regions[1])[0].PID()),
 		Heal:   fmt.Sprintf("kill -CONT %d", s.environment.Region(s.state.Regions[1])[0].PID()),
@@ -208,7 +208,7 @@ func TestSaysWhatItCannotPlay(t *testing.T) {
 	if !slices.Contains(mustEngines(t), cluster.Postgres) {
 		t.Skip("no PostgreSQL here")
 	}
-	c := &Command{Name: "kill-region-with-database", Setup: cluster.Setup{Engine: cluster.Postgres}, Rate: testRate, Out: t.TempDir()}
+	c := &Command{Name: "kill-region-with-database", Engine: cluster.Postgres, Rate: testRate, Out: t.TempDir()}
 	var out strings.Builder
 	err := c.Run(testContext(t), &out)
 	if !errors.Is(err, ErrSkipped) {

@@ -170,9 +170,9 @@ const tick = 10 * time.Millisecond
 // parseStat reads the parent, utime, stime, cutime and cstime (proc(5)). The name of the program before them may contain
 // anything, also blanks and parentheses.
 func parseStat(text []byte) (stat processStat, ok bool) {
-	end := bytes.LastIndexByte(text, ')')
-	fields := bytes.Fields(text[end+1:])
-	if end < 0 || len(fields) < 15 {
+	_, afterName, _ := bytes.CutLast(text, []byte(")"))
+	fields := bytes.Fields(afterName)
+	if len(fields) < 15 {
 		return processStat{}, false
 	}
 	numbers := make([]int64, 0, 5)

@@ -208,7 +208,7 @@ func (u user) signInAndOut(ctx context.Context) bool {
 	}
 	attempts := 0
 	return u.write(ctx, intent{
-		kind: SignOut, key: key, request: request{token: token, line: "DELETE /v1/session"},
+		kind: SignOut, key: key, token: token, line: "DELETE /v1/session",
 		verdict: func(got response) response {
 			attempts++
 			if attempts > 1 && got.status == http.StatusUnauthorized { // an earlier attempt has ended the session

@@ -4,7 +4,7 @@ import (
 	"path"
 	"slices"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // These types hold the parts of an OpenAPI document that the reference shows. OpenAPI libraries load a document into maps,

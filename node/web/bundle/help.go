@@ -9,12 +9,12 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	extensionast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	extensionast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // This file turns the users' manuals into the pages that a node serves below /help. They are built from the same Markdown
@@ -27,6 +27,12 @@ const (
 	referenceFolder = "docs/reference"
 )
 
+var (
+	markdown = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID(), parser.WithAttribute())
+	// Cells are aligned by an attribute, because the content security policy forbids inline styles.
+	toHTML = html.New(html.WithExtensions(extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))))
+)
+
 // helpPage is what the template help.html shows.
 type helpPage struct {
 	Title string
@@ -36,11 +42,10 @@ type helpPage struct {
 
 // helpBuilder adds the help pages and their pictures to the files of dist.
 type helpBuilder struct {
-	root     string
-	layout   *template.Template
-	markdown goldmark.Markdown
-	files    map[string][]byte
-	moved    map[string][]movedSection // by the address of the page that had them
+	root   string
+	layout *template.Template
+	files  map[string][]byte
+	moved  map[string][]movedSection // by the address of the page that had them
 }
 
 // buildHelp replaces the template help.html in files with one page for each manual.
@@ -50,10 +55,7 @@ func buildHelp(root string, files map[string][]byte) error {
 		return err
 	}
 	delete(files, "help.html")
-	markdown := goldmark.New(goldmark.WithExtensions(
-		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the policy forbids inline styles
-	), goldmark.WithParserOptions(parser.WithAutoHeadingID(), parser.WithHeadingAttribute()))
-	builder := &helpBuilder{root: root, layout: layout, markdown: markdown, files: files, moved: movedSections()}
+	builder := &helpBuilder{root: root, layout: layout, files: files, moved: movedSections()}
 
 	for _, folder := range []string{manualsFolder, referenceFolder} {
 		entries, err := os.ReadDir(filepath.Join(root, folder))
@@ -98,20 +100,20 @@ func (b *helpBuilder) addPage(manual string) error {
 
 // render adds a page at an address. Relative links in its Markdown start from the given folder.
 func (b *helpBuilder) render(address string, source []byte, folder string) error {
-	document := b.markdown.Parser().Parse(text.NewReader(source))
+	document := markdown.Parse(source)
 	heading, ok := document.FirstChild().(*ast.Heading)
 	if !ok {
 		return fmt.Errorf("the page begins with a %s instead of its title", document.FirstChild().Kind())
 	}
-	if err := b.adapt(document, folder); err != nil {
+	if err := b.adapt(document, source, folder); err != nil {
 		return err
 	}
 	var body, page bytes.Buffer
-	if err := b.markdown.Renderer().Render(&body, source, document); err != nil {
+	if err := toHTML.Render(&body, source, document); err != nil {
 		return err
 	}
 	content := helpPage{
-		Title: string(heading.Lines().Value(source)),
+		Title: text.NewLinesFromSegments(heading.Source()).Str(source),
 		Body:  template.HTML(body.String()), //nolint:gosec // goldmark escapes all text, and leaves out raw HTML
 		Moved: b.moved[address],
 	}
@@ -123,7 +125,7 @@ func (b *helpBuilder) render(address string, source []byte, folder string) error
 }
 
 // adapt points the links and pictures of a manual in the given folder at what a node serves.
-func (b *helpBuilder) adapt(document ast.Node, folder string) error {
+func (b *helpBuilder) adapt(document ast.Node, source []byte, folder string) error {
 	// Links are changed after the walk, because some of them are taken out of the tree.
 	var links []*ast.Link
 	err := ast.Walk(document, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
@@ -134,36 +136,36 @@ func (b *helpBuilder) adapt(document ast.Node, folder string) error {
 		case *ast.Link:
 			links = append(links, n)
 		case *ast.Image:
-			return ast.WalkContinue, b.addPicture(n, folder)
+			return ast.WalkContinue, b.addPicture(n, source, folder)
 		case *extensionast.Table:
-			n.SetAttributeString("tabindex", "0") // a wide table scrolls, which must be possible by keyboard
+			n.SetAttribute("tabindex", text.NewMultiLineValue("0", text.IdentityDecoder)) // a wide table scrolls, which must be possible by keyboard
 		}
 		return ast.WalkContinue, nil
 	})
 	for _, link := range links {
-		if served := redirect(link, folder); !served && folder == manualsFolder {
-			return fmt.Errorf("it links to %s, which a reader of /help cannot open", link.Destination)
+		if served := redirect(link, source, folder); !served && folder == manualsFolder {
+			return fmt.Errorf("it links to %s, which a reader of /help cannot open", link.Destination.Value(source))
 		}
 	}
 	return err
 }
 
-func (b *helpBuilder) addPicture(picture *ast.Image, folder string) error {
-	file := path.Join(folder, string(picture.Destination))
-	content, err := os.ReadFile(filepath.Join(b.root, file))
+func (b *helpBuilder) addPicture(picture *ast.Image, source []byte, folder string) error {
+	file := path.Join(folder, picture.Destination.Value(source))
+	content, err := os.ReadFile(filepath.Join(b.root, file)) //nolint:gosec // our own manual names the picture, when the pages are built
 	if err != nil {
 		return err
 	}
 	name := "help/" + path.Base(file)
 	b.files[name] = content
-	picture.Destination = []byte("/" + name)
+	picture.Destination = text.NewSingleLineValue("/"+name, text.IdentityDecoder)
 	return nil
 }
 
 // redirect points a link at the served page. A node does not have the technical documentation, so a link to it becomes
 // text that names the file, which the reader can pass on to whoever runs Punchclock.
-func redirect(link *ast.Link, folder string) (served bool) {
-	target, anchor, hasAnchor := strings.Cut(string(link.Destination), "#")
+func redirect(link *ast.Link, source []byte, folder string) (served bool) {
+	target, anchor, hasAnchor := strings.Cut(link.Destination.Value(source), "#")
 	if target == "" || path.IsAbs(target) || strings.Contains(target, "://") {
 		return true
 	}
@@ -172,13 +174,13 @@ func redirect(link *ast.Link, folder string) (served bool) {
 		if hasAnchor {
 			address += "#" + anchor
 		}
-		link.Destination = []byte(address)
+		link.Destination = text.NewSingleLineValue(address, text.IdentityDecoder)
 		return true
 	}
 	parent := link.Parent()
 	for link.HasChildren() {
-		parent.InsertBefore(parent, link, link.FirstChild())
+		parent.InsertBefore(link, link.FirstChild())
 	}
-	parent.ReplaceChild(parent, link, ast.NewString([]byte(" ("+file+" in the technical documentation)")))
+	parent.ReplaceChild(link, ast.NewText(text.NewSingleLineValue(" ("+file+" in the technical documentation)", text.IdentityDecoder)))
 	return false
 }

@@ -1,13 +1,13 @@
 package main
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/evanw/esbuild/pkg/api"
-	"github.com/go-json-experiment/json"
 )
 
 // importsOfModules returns the files that each module of the pages imports, at once or on demand. Imports of types do not count.

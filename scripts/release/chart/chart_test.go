@@ -11,12 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"go.yaml.in/yaml/v3"
-	"helm.sh/helm/v3/pkg/chart/loader"
-	"helm.sh/helm/v3/pkg/chartutil"
-	"helm.sh/helm/v3/pkg/engine"
-	"helm.sh/helm/v3/pkg/lint"
-	"helm.sh/helm/v3/pkg/lint/support"
+	"go.yaml.in/yaml/v4"
+	"helm.sh/helm/v4/pkg/chart/common"
+	"helm.sh/helm/v4/pkg/chart/common/util"
+	"helm.sh/helm/v4/pkg/chart/v2/lint"
+	"helm.sh/helm/v4/pkg/chart/v2/lint/support"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
+	"helm.sh/helm/v4/pkg/engine"
 	apps "k8s.io/api/apps/v1"
 	batch "k8s.io/api/batch/v1"
 	core "k8s.io/api/core/v1"
@@ -37,7 +38,7 @@ func everything() map[string]any {
 }
 
 func TestChartIsCleanForHelm(t *testing.T) {
-	for _, m := range lint.All(".", everything(), "clock", true).Messages {
+	for _, m := range lint.RunAll(".", everything(), "clock").Messages {
 		if m.Severity > support.InfoSev {
 			t.Error(m)
 		}
@@ -51,11 +52,11 @@ func render(t *testing.T, values map[string]any) map[string]runtime.Object {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := chartutil.ToRenderValues(c, values, chartutil.ReleaseOptions{Name: "punchclock", Namespace: "clock", IsInstall: true}, nil)
+	all, err := util.ToRenderValues(c, values, common.ReleaseOptions{Name: "punchclock", Namespace: "clock", IsInstall: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := engine.Render(c, all)
+	files, err := engine.Engine{}.RenderWithContext(t.Context(), c, all)
 	if err != nil {
 		t.Fatal(err)
 	}

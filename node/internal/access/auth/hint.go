@@ -2,9 +2,8 @@ package auth
 
 import (
 	"encoding/base64"
+	"encoding/json/v2"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -36,8 +36,7 @@ func TestRemovedKeyIsRefusedAfterTheNextRefresh(t *testing.T) {
 		b.mustAccept(t, token)
 		mustWrite(t, b.file, keySetOf(t, next))
 		b.mustAccept(t, token)
-		time.Sleep(b.keys.source.period + time.Second) // the bubble's clock
-		synctest.Wait()
+		synctest.Sleep(b.keys.source.period + time.Second) // the bubble's clock
 		b.mustRefuse(t, token, unknownKey)
 		b.Close()
 	})

@@ -42,8 +42,7 @@ func TestALinkEndsWhenItIsRevoked(t *testing.T) {
 			if err != nil || len(gone) != 1 || gone[0].Subject != subject {
 				t.Fatalf("Revoke(%s) = %v, %v", subject, gone, err)
 			}
-			time.Sleep(b.keys.source.period + time.Second) // the bubble's clock
-			synctest.Wait()
+			synctest.Sleep(b.keys.source.period + time.Second) // the bubble's clock
 			b.mustRefuse(t, tokens[i], unknownKey)
 		}
 		b.Close()

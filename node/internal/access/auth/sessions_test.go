@@ -134,8 +134,7 @@ func TestSessionsEnd(t *testing.T) {
 		ben := table.begin("employee", "ben", time.Now().Add(time.Hour))
 		v.mustAccept(t, ben)
 		table.end(ben)
-		time.Sleep(sessionPeriod)
-		synctest.Wait()
+		synctest.Sleep(sessionPeriod)
 		v.mustRefuse(t, ben, ended)
 	})
 }
@@ -154,8 +153,7 @@ func TestSessionsOutliveTheDatabase(t *testing.T) {
 			t.Errorf("a token that cannot be looked up: %v, want unavailable, so that the device keeps it", err)
 		}
 		table.setAway(false)
-		time.Sleep(sessionPeriod)
-		synctest.Wait()
+		synctest.Sleep(sessionPeriod)
 		v.mustRefuse(t, lost, ended)
 		v.mustAccept(t, known)
 		v.mustAccept(t, unseen)

@@ -57,10 +57,8 @@ func sign(key jose.JSONWebKey, c Claims, now time.Time) (string, error) {
 		return "", err
 	}
 	builder := jwt.Signed(signer).Claims(payload{
-		Claims: jwt.Claims{
-			Issuer: c.Issuer, Subject: c.Subject, Audience: jwt.Audience{c.Audience},
-			IssuedAt: jwt.NewNumericDate(now), Expiry: jwt.NewNumericDate(now.Add(c.TTL)),
-		},
+		Issuer: c.Issuer, Subject: c.Subject, Audience: jwt.Audience{c.Audience},
+		IssuedAt: jwt.NewNumericDate(now), Expiry: jwt.NewNumericDate(now.Add(c.TTL)),
 		Company: c.Company, Role: c.Role, IssuedMicros: now.UnixMicro(),
 	})
 	if c.Team != "" {

@@ -3,10 +3,9 @@ package bearer
 
 import (
 	"encoding/base64"
+	"encoding/json/v2"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/punch"
 )

@@ -17,9 +17,9 @@ func ottosWorld() ([]Credential, *Facts) {
 	byOtto := Origin{Maker: "otto", Sponsor: "otto"}
 	all := []Credential{
 		{Digest: "laptop", Kind: Device, Subject: "otto", Role: employee, Roles: "employee manager payroll owner", Token: "laptop"},
-		{Digest: "mailed", Kind: Device, Subject: "otto", Role: employee, Origin: Origin{ByAddress: true}},
-		{Digest: "tablet", Kind: Device, Subject: "otto", Role: employee, Origin: Origin{Root: "mailed"}},
-		{Digest: "calendar", Kind: Calendar, Subject: "otto", Origin: Origin{Root: "mailed"}},
+		{Digest: "mailed", Kind: Device, Subject: "otto", Role: employee, ByAddress: true},
+		{Digest: "tablet", Kind: Device, Subject: "otto", Role: employee, Root: "mailed"},
+		{Digest: "calendar", Kind: Calendar, Subject: "otto", Root: "mailed"},
 		{Digest: "passkey", Kind: Passkey, Subject: "otto"},
 		{Digest: "paper", Kind: Recovery, Subject: "otto"},
 		{Digest: "namesake", Kind: Device, Subject: "otto", Role: kiosk},

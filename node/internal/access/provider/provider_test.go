@@ -18,10 +18,10 @@ const minimal = `issuer: "https://id.example", client-id: c, company: acme`
 
 func TestWrongSettings(t *testing.T) {
 	for text, want := range map[string]string{
-		`[a]`:                               "must map",
-		`A/b: {` + minimal + `}`:            "the id must",
-		`a: {issuer: "http://id.example"}`:  "https URL",
-		`a: {issuer: "https://id.example"}`: "client-id is required",
+		`[a]`:                                                         "must map",
+		`A/b: {` + minimal + `}`:                                      "the id must",
+		`a: {issuer: "http://id.example"}`:                            "https URL",
+		`a: {issuer: "https://id.example"}`:                           "client-id is required",
 		`a: {issuer: "https://id.example", client-id: c}`:             "either company",
 		`a: {` + minimal + `, company-claim: org}`:                    "either company",
 		`a: {` + minimal + `, client-secret: s}`:                      "client-secret not found",

@@ -54,8 +54,7 @@ func TestACodeNeedsOneWorkingCompany(t *testing.T) {
 				t.Errorf("%s: %v", to, err)
 			}
 		}
-		time.Sleep(homeTimeout)
-		synctest.Wait()
+		synctest.Sleep(homeTimeout)
 		if !slices.Equal(sent, []string{"books@a.example"}) {
 			t.Errorf("codes went to %v, want only the bookkeeper", sent)
 		}

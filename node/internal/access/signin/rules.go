@@ -77,9 +77,9 @@ func (f *Facts) Person() Employee {
 // fullSession returns a new session with all the roles that the roster gives the person.
 func (f *Facts) fullSession() Session {
 	p := f.Person()
-	return Session{Session: enrol.Session{
+	return Session{
 		Company: f.Company, Role: "employee", Subject: p.ID, Roles: p.Grant.Stored(), Team: p.Grant.Team, Ends: f.Now.Add(enrol.DefaultSession),
-	}}
+	}
 }
 
 // CheckTicket returns an error unless a code for the session may be made now.

@@ -93,7 +93,7 @@ func TestWhatACodeBegins(t *testing.T) {
 }
 
 func TestNoTicketIsMadeToALeaverOrPastTheProvider(t *testing.T) {
-	session := &Session{Session: enrol.Session{Subject: "ben"}}
+	session := &Session{Subject: "ben"}
 	for name, c := range map[string]struct {
 		facts   Facts
 		session *Session

@@ -88,7 +88,7 @@ func (w *WaysIn) works(c StoredCredential) bool {
 			facts.Sessions = map[string]*credential.Credential{s.Code: {Kind: credential.Device, Ends: s.Ends}}
 		}
 	}
-	stored := credential.Credential{Kind: credential.Kind(c.Kind), Subject: w.Subject, Origin: credential.Origin{MadeAt: c.MadeAt, Root: c.Root}}
+	stored := credential.Credential{Kind: credential.Kind(c.Kind), Subject: w.Subject, MadeAt: c.MadeAt, Root: c.Root}
 	return !credential.Judge(&stored, &facts).Ended
 }
 

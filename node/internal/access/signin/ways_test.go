@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
-	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -17,15 +16,15 @@ import (
 // and whoever used that on a phone has added a tablet and a passkey.
 func olgasWays() WaysIn {
 	session := func(name, roles, root string) Session {
-		return Session{Session: enrol.Session{Role: "employee", Subject: "olga", Roles: roles, Token: name}, Code: name + " code", Root: root, Platform: name}
+		return Session{Role: "employee", Subject: "olga", Roles: roles, Token: name, Code: name + " code", Root: root, Platform: name}
 	}
 	return WaysIn{
-		Facts:    Facts{Now: noon, People: []Employee{{ID: "olga", Email: "olga@example.com", Grant: access.Parse("owner", "")}}},
+		Now: noon, People: []Employee{{ID: "olga", Email: "olga@example.com", Grant: access.Parse("owner", "")}},
 		Sessions: []Session{session("laptop", allRoles, ""), session("phone", "", ""), session("tablet", "", "phone code")},
 		Credentials: []StoredCredential{
 			{Digest: "own key", Kind: Passkey},
 			{Digest: "phone's key", Kind: Passkey, Lineage: Lineage{"phone code", "mia", "mia"}},
-			{Digest: "orphan", Kind: Passkey, Lineage: Lineage{Root: "ended code"}},
+			{Digest: "orphan", Kind: Passkey, Root: "ended code"},
 			{Digest: "paper", Kind: Recovery},
 		},
 	}
@@ -146,7 +145,7 @@ func TestADeviceInheritsTheLimitOfTheOneThatAddsIt(t *testing.T) {
 func TestARemovalEndsTicketsButNotInvitations(t *testing.T) {
 	own := OwnWays{WaysIn: olgasWays()}
 	for code, valid := range map[string]time.Duration{"ticket": TicketValid, "invitation": 24 * time.Hour} {
-		own.Sessions = append(own.Sessions, Session{Session: enrol.Session{CodeEnds: noon.Add(valid)}, Code: code})
+		own.Sessions = append(own.Sessions, Session{CodeEnds: noon.Add(valid), Code: code})
 	}
 	if got := own.UnusedTickets(); !slices.Equal(got, []string{"ticket"}) {
 		t.Errorf("%q end, want only the ticket", got)

@@ -53,16 +53,16 @@ var ownPayRules = []struct {
 	refusal       string // if not ownPay
 }{{
 	name: "adding an absence", given: steps(),
-	change: change{table: "absences employee,from,to,kind mia,<-3>,<-2>,leave"},
-	see:    miasLeaveHours, before: "0.00", after: "2.00",
+	table: "absences employee,from,to,kind mia,<-3>,<-2>,leave",
+	see:   miasLeaveHours, before: "0.00", after: "2.00",
 }, {
 	name: "adding a distant absence", given: steps(),
-	change: change{table: "absences employee,date,kind mia,<400>,leave"},
-	see:    shown("/v1/roster/absences?fresh=1", "entries.0.date"), before: "none", after: "<400>",
+	table: "absences employee,date,kind mia,<400>,leave",
+	see:   shown("/v1/roster/absences?fresh=1", "entries.0.date"), before: "none", after: "<400>",
 }, {
 	name: "removing an absence", given: steps("absences employee,date,kind mia,<-2>,unpaid"),
-	change: change{table: "absences employee,date,kind,remove mia,<-2>,unpaid,yes"},
-	see:    paid("mia", "absence_hours:unpaid"), before: "1.00", after: "0.00",
+	table: "absences employee,date,kind,remove mia,<-2>,unpaid,yes",
+	see:   paid("mia", "absence_hours:unpaid"), before: "1.00", after: "0.00",
 }, {
 	name: "a past pattern", given: steps(longPattern, miasLeave("<-3>", "<-2>")),
 	change: miasLongPattern("<-5>"),
@@ -101,28 +101,28 @@ var ownPayRules = []struct {
 	see:    shown("/v1/shifts?fresh=1&employee=mia&from=<0>&to=<0>", "employees.0.days.0.planned.end"), before: "02:00", after: "none",
 }, {
 	name: "a pattern that only she has", given: steps(longPattern, miasLongPattern("<-5>").table, miasLeave("<-3>", "<-2>")),
-	change: change{form: schedule("long", "04:00", "")},
-	see:    miasLeaveHours, before: "4.00", after: "6.00",
+	form: schedule("long", "04:00", ""),
+	see:  miasLeaveHours, before: "4.00", after: "6.00",
 }, {
 	name: "a colleague's badge", given: steps("badges badge,employee 55,ben"),
 	change: change{`PUT /v1/employees/mia/badges/55 {"transfer":true}`, "badges badge,employee,from 55,mia,<0>"},
 	see:    miasProfile("badges"), before: "none", after: "[55]",
 }, {
 	name: "an allowance that outlasts the company's", given: steps(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`),
-	change: change{form: `PUT /v1/employees/mia/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`},
-	see:    shown("/v1/employees/mia/leave-balances", "balances.0.personal"), before: "false", after: "true",
+	form: `PUT /v1/employees/mia/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`,
+	see:  shown("/v1/employees/mia/leave-balances", "balances.0.personal"), before: "false", after: "true",
 }, {
 	name: "a flexitime balance", given: steps(),
-	change: change{table: "employees employee,name,flexitime_balance,flexitime_from mia,MIA,200,<-3>"},
-	see:    miasProfile("flexitime_seconds"), before: "none", after: "720000",
+	table: "employees employee,name,flexitime_balance,flexitime_from mia,MIA,200,<-3>",
+	see:   miasProfile("flexitime_seconds"), before: "none", after: "720000",
 }, {
 	name: "an allowance", given: steps(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":20}]}`),
-	change: change{form: `PUT /v1/employees/mia/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`},
-	see:    shown("/v1/employees/mia/leave-balances", "balances.0.allowance"), before: "20", after: "99",
+	form: `PUT /v1/employees/mia/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`,
+	see:  shown("/v1/employees/mia/leave-balances", "balances.0.allowance"), before: "20", after: "99",
 }, {
 	name: "a manual entry", given: steps(leavePolicy("")),
-	change: change{form: balanceEntry("mia", `"type":"manual","date":"<0>","kind":"leave","days":5,"reason":"Anniversary"`)},
-	see:    shown("/v1/employees/mia/leave-balances", "balances.0.allowance"), before: "20", after: "25",
+	form: balanceEntry("mia", `"type":"manual","date":"<0>","kind":"leave","days":5,"reason":"Anniversary"`),
+	see:  shown("/v1/employees/mia/leave-balances", "balances.0.allowance"), before: "20", after: "25",
 }, {
 	name: "her first day", given: steps("employees employee,name,active_from mia,MIA,<-5>"),
 	change: change{`PUT /v1/employees/mia {"employment":[{"first_day":"<-50>"}]}`, "employees employee,name,active_from mia,MIA,<-50>"},
@@ -141,8 +141,8 @@ var ownPayRules = []struct {
 		s.given(schedule("early", "02:00", `,"premiums":[{"premium":"night","start":"18:00","end":"06:00"}]`))
 		s.WorkedHours("mia", 3, 2)
 	},
-	change: change{table: "employees employee,name,zone mia,MIA,UTC"},
-	see:    paid("mia", "premium_hours:night"), before: "0.00", after: "2.00",
+	table: "employees employee,name,zone mia,MIA,UTC",
+	see:   paid("mia", "premium_hours:night"), before: "0.00", after: "2.00",
 }, {
 	name: "a badge with earlier punches", given: func(s *Shop) { s.WorkedHours("777", 2, 8) },
 	change: change{`PUT /v1/employees/mia/badges/777 {"earlier":true}`, "badges badge,employee 777,mia"},
@@ -155,8 +155,8 @@ var ownPayRules = []struct {
 		early := s.Punch(s.Token, "777", "out", s.At(12-48, 0))
 		s.given(`POST /v1/corrections {"id":"<id>","employee":"777","op":"void","target":"` + early + `","work_date":"<-2>","reason":"none"}`)
 	},
-	change: change{table: "badges badge,employee,to 777,mia,<900>"},
-	see:    paid("mia", "worked_hours"), before: "4.00", after: "8.00",
+	table: "badges badge,employee,to 777,mia,<900>",
+	see:   paid("mia", "worked_hours"), before: "4.00", after: "8.00",
 }}
 
 func TestOwnPayNeedsSomeoneElse(t *testing.T) {

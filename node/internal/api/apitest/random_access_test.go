@@ -95,7 +95,7 @@ func (g *accessGame) kill(subject string) {
 }
 
 func (g *accessGame) apply(t turn, c changes.Change) bool {
-	plan, err := g.db.Apply(g.T.Context(), &changes.Request{Change: roster.Change{Company: g.Company}, By: t.Actor}, c)
+	plan, err := g.db.Apply(g.T.Context(), &changes.Request{Company: g.Company, By: t.Actor}, c)
 	return g.allowed(err) && (len(plan.Outcomes) == 0 || plan.Outcomes[0].Err == nil)
 }
 
@@ -258,7 +258,7 @@ func (g *accessGame) check() (turns []turn) {
 			g.T.Fatalf("%+v has the roles %v, and its holder was given %v, after\n%s", *s, id.Roles(), g.given[s.holder], strings.Join(g.log, "\n"))
 		}
 		if !g.away[id.Subject] && !g.away[id.Sponsor] {
-			turns = append(turns, turn{Caller: signin.Caller{Actor: access.Caller(id), Token: s.token}, holder: s.holder})
+			turns = append(turns, turn{Actor: access.Caller(id), Token: s.token, holder: s.holder})
 		}
 	}
 	return turns
@@ -275,7 +275,7 @@ func (g *accessGame) play(steps int) {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(moves)), func(string) bool { return g.random.IntN(3) == 0 })
 	names = append(names, "assigns a role to", "changes the address of", "invites by mail")
 	target := "ben"
-	operator := turn{Caller: signin.Caller{Actor: access.Caller(auth.Identity{Company: g.Company, Role: auth.Operator})}, holder: "an operator"}
+	operator := turn{Actor: access.Caller(auth.Identity{Company: g.Company, Role: auth.Operator}), holder: "an operator"}
 	for range steps {
 		turns := append(g.check(), operator)
 		// Most sessions are employees' or owners', so managers get further turns.

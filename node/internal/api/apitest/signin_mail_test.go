@@ -1,12 +1,11 @@
 package apitest
 
 import (
+	"encoding/json/jsontext"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"

@@ -96,7 +96,7 @@ type Total struct {
 
 // totalOf adds up one part of people's changes. It returns nil if nobody has that part.
 func totalOf(changes []Change, part func(*Change) *Difference) *Total {
-	total := &Total{Difference: Difference{Columns: make(map[string]Column)}}
+	total := &Total{Columns: make(map[string]Column)}
 	gains := make(map[string]map[string]float64)
 	for i := range changes {
 		d := part(&changes[i])

@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -119,7 +118,7 @@ func TestScatteredShiftsCompareOnlyTheDatesAroundThem(t *testing.T) {
 
 func TestAPreviewFindsAnEmploymentThatChangesFarAhead(t *testing.T) {
 	employed := func(e attendance.Employment) *change.StoredPerson {
-		return &change.StoredPerson{Person: people.Person{ID: "0", Periods: []attendance.Employment{e}}}
+		return &change.StoredPerson{ID: "0", Periods: []attendance.Employment{e}}
 	}
 	later := (today + 200).Time()
 	for name, delta := range map[string]change.Delta[string, change.StoredPerson]{
@@ -205,7 +204,7 @@ func TestWorkIsRemovedOnlyWithItsPunches(t *testing.T) {
 	var left Draft
 	left.AddPlan(&change.Plan{
 		People: []change.Delta[string, change.StoredPerson]{{
-			Key: "0", New: &change.StoredPerson{Person: people.Person{Periods: []attendance.Employment{{To: (today - 5).Time()}}}},
+			Key: "0", New: &change.StoredPerson{Periods: []attendance.Employment{{To: (today - 5).Time()}}},
 		}},
 		Refold: map[string]fold.Span{"0": {From: attendance.MinDate, To: attendance.MaxDate}},
 	})

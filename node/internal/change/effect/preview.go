@@ -363,7 +363,7 @@ func (c *comparison) finish(ctx context.Context) error {
 	if len(c.open)+len(c.closed) == 0 && c.Cost == nil {
 		return nil
 	}
-	query := &people.Query{Scope: board.Scope{Company: c.Company}, Limit: maxNamed}
+	query := &people.Query{Company: c.Company, Limit: maxNamed}
 	staff, _, err := c.store.Staff(ctx, string(c.Home), query, board.Look{Fresh: true})
 	if err != nil {
 		return err

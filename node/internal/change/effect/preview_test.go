@@ -49,7 +49,7 @@ func (absentees) Staff(context.Context, string, *people.Query, board.Look) ([]pe
 }
 
 func (absentees) Holders(context.Context, region.Name, []fold.Badge) ([]fold.Holding, error) {
-	return []fold.Holding{{Badge: fold.Badge{ID: "card"}, Employee: "1"}}, nil
+	return []fold.Holding{{ID: "card", Employee: "1"}}, nil
 }
 
 func daily(end attendance.Clock) []attendance.Schedule {
@@ -63,9 +63,9 @@ func (a absentees) WorkSheet(ctx context.Context, _ region.Name, work fold.Work)
 	sheet.RuleSet = &attendance.RuleSet{Settings: []attendance.Settings{settings}, Schedules: daily(1020), Holidays: []attendance.Holiday{holiday(100)}}
 	sheet.Periods = []payperiod.Period{{To: today - 2, Closed: true}}
 	for _, span := range work.Spans {
-		sheet.Rows = append(sheet.Rows, fold.Row{Timeline: attendance.Timeline{
+		sheet.Rows = append(sheet.Rows, fold.Row{
 			Employee: span.Employee, From: span.From, To: span.To, Rostered: true, Assignments: []attendance.Assignment{{Schedule: "daily"}},
-		}})
+		})
 	}
 	return sheet, ctx.Err()
 }

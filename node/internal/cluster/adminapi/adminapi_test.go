@@ -123,12 +123,12 @@ func TestSwitchesAreBounded(t *testing.T) {
 	}{
 		{DegradeRequest{Level: 3}, "", region.Switch{Kind: region.Degradation, Level: 3}}, // of every region
 		{
-			DegradeRequest{Level: 2, Region: "eu-west", Request: Request{For: time.Minute}}, "",
+			DegradeRequest{Level: 2, Region: "eu-west", For: time.Minute}, "",
 			region.Switch{Kind: region.Degradation, Region: "eu-west", Level: 2, Until: clock.Add(time.Minute).Truncate(time.Second).Add(time.Second)},
 		},
-		{DegradeRequest{Request: Request{For: time.Minute}}, "", region.Switch{Kind: region.Degradation}}, // back to normal for ever
+		{DegradeRequest{For: time.Minute}, "", region.Switch{Kind: region.Degradation}}, // back to normal for ever
 		{DegradeRequest{Level: 1, Region: "EU"}, "region", region.Switch{}},
-		{DegradeRequest{Level: 1, Request: Request{GossipOnly: true}}, "needs --for", region.Switch{}},
+		{DegradeRequest{Level: 1, GossipOnly: true}, "needs --for", region.Switch{}},
 	} {
 		got = region.Switch{}
 		_, err := client.Degrade(t.Context(), test.request)

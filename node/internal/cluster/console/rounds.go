@@ -147,8 +147,8 @@ func (r *rounds) forget(now time.Time) {
 
 // host is the name of a node without the part that changes with each start.
 func host(node string) string {
-	if i := strings.LastIndexByte(node, '-'); i > 0 {
-		return node[:i]
+	if name, _, _ := strings.CutLast(node, "-"); name != "" {
+		return name
 	}
 	return node
 }

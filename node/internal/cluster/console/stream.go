@@ -1,13 +1,12 @@
 package console
 
 import (
+	"encoding/json/jsontext"
 	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // writeTimeout ends a stream whose watcher has stopped reading. A watcher that is merely slow skips some states, but

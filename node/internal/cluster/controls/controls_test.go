@@ -100,8 +100,7 @@ func (f *fixture) mustStart(t *testing.T) {
 
 // advance lets time pass, and waits until Controls have finished all due work.
 func advance(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 var evacuated = region.Switch{Region: "eu-west", Level: 1, Version: 1}

@@ -63,8 +63,7 @@ func newWatched(t *testing.T) *watched {
 
 // advance lets time pass, and waits until the Watcher has finished all due work.
 func advance(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func TestAWrongClockTakesTheNodeOut(t *testing.T) {

@@ -24,15 +24,17 @@ type Summary struct {
 
 // OfDay sums up one day without allocating, because it runs for every day that is folded or exported.
 func OfDay(d *attendance.Day) Summary {
-	s := Summary{Exceptions: countsOf(d)}
-	s.Totals = d.Totals.Upgraded(d.Inputs.FoldVersion)
-	s.WorkedRounded = d.Rounding.Round(d.Totals.Worked)
-	s.Premiums = d.Premiums
-	s.AbsenceTotals = d.AbsenceTotals
-	s.OvertimeRates = d.OvertimeRates
-	s.Shares = d.Shares
-	s.Banking = d.Banked
-	s.Days = 1
+	s := Summary{
+		Exceptions:    countsOf(d),
+		Totals:        d.Totals.Upgraded(d.Inputs.FoldVersion),
+		WorkedRounded: d.Rounding.Round(d.Totals.Worked),
+		Premiums:      d.Premiums,
+		AbsenceTotals: d.AbsenceTotals,
+		OvertimeRates: d.OvertimeRates,
+		Shares:        d.Shares,
+		Banking:       d.Banked,
+		Days:          1,
+	}
 	if d.Status == attendance.NotKnownYet {
 		s.NotKnownYet = 1
 	}

@@ -2,13 +2,13 @@ package gateway
 
 import (
 	"context"
+	"encoding/json/v2"
 	"maps"
 	"net/http"
 	"net/netip"
 	"slices"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 

@@ -50,7 +50,7 @@ func TestAZoneOrAnOldNotationMakesNoAddressPublic(t *testing.T) {
 }
 
 func TestWhoeverChangesTheURLBecomesTheMaker(t *testing.T) {
-	all := []Webhook{{Name: "hr", Target: Target{URL: site}, MadeBy: "olga"}}
+	all := []Webhook{{Name: "hr", URL: site, MadeBy: "olga"}}
 	for url, want := range map[string]string{site: "olga", site + "mine": "omar"} {
 		r := Request{Op: Change, Name: "hr", Target: Target{URL: url, Kinds: Kinds}, By: "omar"}
 		if got, err := r.Decide(all, true); err != nil || got.MadeBy != want {

@@ -1,11 +1,10 @@
 package refold
 
 import (
+	"encoding/json/v2"
 	"math/rand/v2"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"

@@ -1,10 +1,9 @@
 package tally
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"

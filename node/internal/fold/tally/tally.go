@@ -9,10 +9,9 @@
 package tally
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 )

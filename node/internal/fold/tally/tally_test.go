@@ -29,7 +29,7 @@ func (s *Snapshot) fold(now time.Time, employment attendance.Employment, dates .
 	sheet.Rows[0].Employment = employment
 	var days []fold.NewDay
 	for _, date := range dates {
-		days = append(days, fold.NewDay{Day: attendance.Day{Employee: "anna", Date: date, Status: attendance.Working}})
+		days = append(days, fold.NewDay{Employee: "anna", Date: date, Status: attendance.Working})
 	}
 	t := Resume(s.Tally, s.NextSeq)
 	s.NextSeq += int64(len(days))

@@ -177,7 +177,7 @@ func parseDate(column, text string) (attendance.Date, error) {
 func (in *Import) skip(line int, why string) { in.tally.Skip(line, fmt.Errorf("skipped: %s", why)) }
 
 func (in *Import) warn(line int, field, detail string) {
-	in.tally.Warn(tally.Warning{Warning: table.Warning{Line: line, Code: table.Code(field), Message: detail}})
+	in.tally.Warn(tally.Warning{Line: line, Code: table.Code(field), Message: detail})
 }
 
 // newLoop returns a loop that stores each batch as one change.

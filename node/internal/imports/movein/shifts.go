@@ -183,7 +183,7 @@ func (s *shiftImport) dateOf(row *table.Row) (_ *plannedDate, err error) {
 		return nil, err
 	}
 	if s.dates[key] == nil {
-		s.dates[key] = &plannedDate{DateChange: rota.DateChange{Employee: key.Employee, Date: key.Date}}
+		s.dates[key] = &plannedDate{Employee: key.Employee, Date: key.Date}
 	}
 	return s.dates[key], nil
 }

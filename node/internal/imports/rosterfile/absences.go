@@ -15,9 +15,11 @@ const maxAbsenceDays = 1100
 
 // absences returns an entry for each date of a line.
 func (in Import) absences(r row) (list []roster.Absence, err error) {
-	a := roster.Absence{Employee: r.Field("employee"), ID: r.Field("id")}
-	a.Kind = r.Field("kind")
-	a.Part = part(r)
+	a := roster.Absence{
+		Employee: r.Field("employee"), ID: r.Field("id"),
+		Kind: r.Field("kind"),
+		Part: part(r),
+	}
 	if a.Remove, err = removes(r); err != nil {
 		return nil, err
 	}

@@ -19,7 +19,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -45,7 +44,7 @@ func upload(t *testing.T, file string) error {
 		if strings.HasPrefix(file, "[") {
 			_, err = in.JSON(t.Context(), roster.Holidays, []byte(file))
 		} else {
-			opts := rosterfile.FileOptions{Calendar: "all", Options: table.Options{MaxBytes: 1 << 20, MaxRows: in.MaxEntries}}
+			opts := rosterfile.FileOptions{Calendar: "all", MaxBytes: 1 << 20, MaxRows: in.MaxEntries}
 			_, err = in.File(t.Context(), roster.Holidays, strings.NewReader(file), opts)
 		}
 		done <- err

@@ -33,8 +33,10 @@ func (in Import) badge(r row) (b roster.Badge, err error) {
 }
 
 func (in Import) assignment(r row) (a roster.Assignment, err error) {
-	a = roster.Assignment{Employee: r.Field("employee"), Roster: r.Field("roster")}
-	a.Schedule = norm.NFC.String(r.Field("schedule"))
+	a = roster.Assignment{
+		Employee: r.Field("employee"), Roster: r.Field("roster"),
+		Schedule: norm.NFC.String(r.Field("schedule")),
+	}
 	if a.Remove, err = removes(r); err != nil {
 		return a, err
 	}

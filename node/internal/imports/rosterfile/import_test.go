@@ -104,7 +104,7 @@ func (m *memory) PINHashes(_ context.Context, _ string, ids []string) (map[strin
 func mustImport(t *testing.T) (*memory, rosterfile.Import) {
 	t.Helper()
 	m := &memory{employees: make(map[string]roster.Employee)}
-	in, err := rosterfile.Begin(t.Context(), m, change.Request{Change: roster.Change{Company: "acme"}}, time.Date(2026, 6, 15, 23, 0, 0, 0, time.UTC))
+	in, err := rosterfile.Begin(t.Context(), m, change.Request{Company: "acme"}, time.Date(2026, 6, 15, 23, 0, 0, 0, time.UTC))
 	if err != nil || in.Zone.String() != "Europe/Berlin" || in.Change.Today.String() != "2026-06-16" {
 		t.Fatalf("%+v, %v: it is the next day in Berlin", in, err)
 	}

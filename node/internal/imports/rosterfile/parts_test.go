@@ -96,7 +96,7 @@ func TestAnUnusedColumnThatDecidesStopsTheImport(t *testing.T) {
 		if errors.As(err, &fault); fault.Column != c.asked || (m.calls == 0) != (c.asked != "") {
 			t.Errorf("%+v: got %v after %d writes", c, err, m.calls)
 		}
-		opts := rosterfile.FileOptions{Options: table.Options{Ignore: []string{c.header}}}
+		opts := rosterfile.FileOptions{Ignore: []string{c.header}}
 		if r, err := in.File(t.Context(), c.kind, strings.NewReader(file.String()), opts); r.Created != 301 {
 			t.Errorf("%+v: ignoring the column gives %s, %v", c, &r, err)
 		}

@@ -43,8 +43,10 @@ func TestUnapprovedAbsencesAreSkipped(t *testing.T) {
 func TestHolidaysOfSeveralRegionsAreNotMixed(t *testing.T) {
 	const file = "Datum;Feiertag;Bundesland\n2027-01-06;Drei Könige;BY\n2027-03-08;Frauentag;BE\n"
 	m, in := mustImport(t)
-	opts := rosterfile.FileOptions{Calendar: "berlin"}
-	opts.Ask = true
+	opts := rosterfile.FileOptions{
+		Calendar: "berlin",
+		Ask:      true,
+	}
 	if _, err := in.File(t.Context(), roster.Holidays, strings.NewReader(file), opts); err == nil || len(m.holidays) > 0 {
 		t.Fatalf("%v, %+v; want a refusal", err, m.holidays)
 	}

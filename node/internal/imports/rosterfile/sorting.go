@@ -66,7 +66,7 @@ func (in Import) remember(ctx context.Context, learned []table.Answer) error {
 	if in.Change.DryRun || len(learned) == 0 {
 		return nil
 	}
-	request := &change.Request{Change: roster.Change{Company: in.Change.Company}, By: in.Request.By, StatesAsked: in.Request.StatesAsked}
+	request := &change.Request{Company: in.Change.Company, By: in.Request.By, StatesAsked: in.Request.StatesAsked}
 	if _, err := in.Store.Apply(ctx, request, change.ImportAnswers{Answers: learned}); err != nil {
 		return fmt.Errorf("the rows are imported, but the answers are not remembered; import the file again: %w", err)
 	}

@@ -66,8 +66,10 @@ func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
 		for i, row := range strings.Split(c.rows, "|") {
 			lines = append(lines, fmt.Sprintf(base[c.kind][1], i+1)+","+row)
 		}
-		opts := rosterfile.FileOptions{Calendar: "home"}
-		opts.Means = strings.FieldsFunc(c.means, func(r rune) bool { return r == '|' })
+		opts := rosterfile.FileOptions{
+			Calendar: "home",
+			Means:    strings.FieldsFunc(c.means, func(r rune) bool { return r == '|' }),
+		}
 		asked, unasked, _ := strings.Cut(c.want, ", or ")
 		for ask, want := range map[bool]string{true: asked, false: cmp.Or(unasked, asked)} {
 			opts.Ask = ask

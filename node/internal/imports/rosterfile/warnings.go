@@ -150,6 +150,6 @@ func (i *importer[T]) warnOnce(number int, w Warning) {
 
 func (i *importer[T]) warn(w Warning) {
 	i.loop.Warn(tally.Warning{
-		Warning: table.Warning{Line: w.Number, Code: table.Code(w.Field), Value: w.Suggestion, Message: w.Detail}, Suggestion: w.Suggestion,
+		Line: w.Number, Code: table.Code(w.Field), Value: w.Suggestion, Message: w.Detail, Suggestion: w.Suggestion,
 	})
 }

@@ -168,5 +168,5 @@ func (l *Loop[T]) count(item Item[T], o roster.Outcome) {
 
 // DoubtOf returns the warning of an outcome for a line. subject begins its sentence.
 func DoubtOf(o roster.Outcome, line int, subject string) Warning {
-	return Warning{Warning: table.Warning{Line: line, Code: table.Code(cmp.Or(o.WarningField, "date")), Days: o.Days, Message: subject + " " + o.Warning}}
+	return Warning{Line: line, Code: table.Code(cmp.Or(o.WarningField, "date")), Days: o.Days, Message: subject + " " + o.Warning}
 }

@@ -2,6 +2,8 @@ package backup
 
 import (
 	"context"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"net/url"
@@ -9,8 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 )
@@ -47,7 +47,7 @@ func newCollection(places []string, now time.Time) (c Collection, err error) {
 					u.Scheme, u.Host, name)
 			}
 		}
-		c.Places = append(c.Places, u.JoinPath(now.UTC().Format("20060102-150405.00")).String())
+		c.Places = append(c.Places, u.JoinPath(now.UTC().Format("20060102-150405.00")).String()) //nolint:gosec // a time has no slash
 	}
 	if len(c.Places) == 0 {
 		return c, errors.New("a schedule needs at least one place")
@@ -64,7 +64,7 @@ func (c *Collection) isIn(places []string) bool {
 		if errA != nil || errB != nil {
 			return false
 		}
-		a.Path = a.Path[:strings.LastIndex(a.Path, "/")]
+		a.Path, _, _ = strings.CutLast(a.Path, "/")
 		b.Path = strings.TrimSuffix(b.Path, "/")
 		return a.String() == b.String()
 	})
@@ -79,7 +79,7 @@ func fileIn(place, name string) (string, error) {
 	parameters := u.Query()
 	parameters.Del("COCKROACH_LOCALITY")
 	u.RawQuery = parameters.Encode()
-	return u.JoinPath(name).String(), nil
+	return u.JoinPath(name).String(), nil //nolint:gosec // the names are our own constants
 }
 
 // allowInternals lets this session call the functions that read and write placesFile. They belong to crdb_internal,

@@ -87,7 +87,7 @@ func MakeOwner(ctx context.Context, db *store.DB, by access.Actor, c *store.Comp
 	if err != nil {
 		return "", err
 	}
-	request := &change.Request{Change: roster.Change{Company: c.ID}, By: by}
+	request := &change.Request{Company: c.ID, By: by}
 	_, err = db.Apply(ctx, request, change.Roles{Employee: id, Grant: access.Grant{Roles: []auth.Role{auth.Owner}}})
 	return id, err
 }
@@ -129,7 +129,7 @@ func Invite(ctx context.Context, db *store.DB, by access.Actor, company, id stri
 func addPerson(ctx context.Context, db *store.DB, by access.Actor, company string, person roster.Employee, setupDone bool) error {
 	// The profile must say that set-up is unfinished before the person is added, because a company with an employee
 	// otherwise counts as set up.
-	in, err := rosterfile.Begin(ctx, db, change.Request{Change: roster.Change{Company: company}, By: by}, time.Now())
+	in, err := rosterfile.Begin(ctx, db, change.Request{Company: company, By: by}, time.Now())
 	if err != nil {
 		return err
 	}

@@ -90,6 +90,7 @@ func (c *Config) encrypt(to io.Writer, from io.Reader) error {
 		_, err := io.Copy(to, from)
 		return err
 	}
+	//nolint:staticcheck // its successor refuses the X25519 keys that installations have, which would stop their backups
 	recipients, err := age.ParseRecipients(strings.NewReader(strings.Join(c.Recipients, "\n")))
 	if err != nil {
 		return err

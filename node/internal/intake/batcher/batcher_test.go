@@ -64,7 +64,7 @@ func mustClose(tb testing.TB, b *Batcher) {
 }
 
 func aPunch(employee string) punch.Punch {
-	return punch.Punch{Request: punch.Request{Company: "acme", Employee: employee, ID: punch.NewID(), Kind: punch.In}}
+	return punch.Punch{Company: "acme", Employee: employee, ID: punch.NewID(), Kind: punch.In}
 }
 
 // TestEveryCallerGetsItsOwnOutcome drives a batcher with random bounds from many callers, some of which fail. Group commit
@@ -167,7 +167,7 @@ func TestAnIdleBatcherWritesAtOnceAndABusyOneInBatches(t *testing.T) {
 func TestBoundsRefuseAtOnce(t *testing.T) {
 	for name, cfg := range map[string]Config{
 		"items": {MaxItems: 3},
-		"bytes": {MaxBytes: 3*(&punch.Punch{Request: punch.Request{Company: "acme", Employee: "w0"}}).Size() + 1},
+		"bytes": {MaxBytes: 3*(&punch.Punch{Company: "acme", Employee: "w0"}).Size() + 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -33,7 +33,7 @@ func TestTheObserverLearnsAfterTheReceipt(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer mustClose(t, b)
-	p := punch.Punch{Request: punch.Request{Company: "acme", Employee: "anna", ID: punch.NewID(), Kind: punch.In}}
+	p := punch.Punch{Company: "acme", Employee: "anna", ID: punch.NewID(), Kind: punch.In}
 	receipt, err := b.Record(context.Background(), p) // would never return if it waited for the observer
 	close(answered)
 	if err != nil {

@@ -253,20 +253,15 @@ func TestABatchIsBounded(t *testing.T) {
 func TestItemsSurviveTheWire(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		name := rapid.StringMatching(`[a-z0-9._-]{1,64}`)
-		p := punch.Punch{Request: punch.Request{
+		p := punch.Punch{
 			Company: name.Draw(t, "company"), Employee: name.Draw(t, "employee"), ID: punch.NewID(),
 			Kind: rapid.SampledFrom(punch.Kinds).Draw(t, "kind"), Note: rapid.StringN(0, 50, 200).Draw(t, "note"),
 			Job: name.Draw(t, "job"), Place: punch.Place{Verdict: punch.Far, Meters: rapid.IntRange(0, 9000).Draw(t, "meters")},
-		},
-			Stamp: punch.Stamp{
-				ReceivedAt:  time.UnixMicro(rapid.Int64Range(1, 4e15).Draw(t, "received")).UTC(),
-				EntryRegion: name.Draw(t, "entry"), TraceID: name.Draw(t, "trace"), Late: rapid.Bool().Draw(t, "late"),
-				Sender: punch.Sender{Role: name.Draw(t, "role"), Subject: name.Draw(t, "subject")},
-			},
-			Route: punch.Route{
-				HomeRegion: name.Draw(t, "home"), Epoch: rapid.Int64Min(1).Draw(t, "epoch"), Zone: "UTC",
-				UTCOffset: rapid.Int32Range(-50_000, 50_000).Draw(t, "offset"),
-			},
+			ReceivedAt:  time.UnixMicro(rapid.Int64Range(1, 4e15).Draw(t, "received")).UTC(),
+			EntryRegion: name.Draw(t, "entry"), TraceID: name.Draw(t, "trace"), Late: rapid.Bool().Draw(t, "late"),
+			Sender:     punch.Sender{Role: name.Draw(t, "role"), Subject: name.Draw(t, "subject")},
+			HomeRegion: name.Draw(t, "home"), Epoch: rapid.Int64Min(1).Draw(t, "epoch"), Zone: "UTC",
+			UTCOffset: rapid.Int32Range(-50_000, 50_000).Draw(t, "offset"),
 		}
 		if rapid.Bool().Draw(t, "with a time") {
 			p.At = time.UnixMicro(rapid.Int64Range(-1e15, 4e15).Draw(t, "at")).UTC()

@@ -42,16 +42,13 @@ func shave(left time.Duration) time.Duration {
 
 // fromWire decodes an item of a request with the given context. The returned cancel must be called.
 func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFunc) {
-	p := punch.Punch{Request: punch.Request{
+	p := punch.Punch{
 		Company: w.GetCompany(), Employee: w.GetEmployee(), Kind: punch.Kind(w.GetKind()), Source: w.GetSource(), Note: w.GetNote(),
 		Job: w.GetJob(), Place: punch.ParsePlace(w.GetPlace()),
-	},
-		Stamp: punch.Stamp{
-			ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
-			Late: w.GetLate(), NeedsReview: w.GetReview(),
-			Sender: punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()},
-		},
-		Route: punch.Route{HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset()},
+		ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
+		Late: w.GetLate(), NeedsReview: w.GetReview(),
+		Sender:     punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()},
+		HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset(),
 	}
 	if len(w.GetId()) == len(p.ID) {
 		copy(p.ID[:], w.GetId())

@@ -170,22 +170,19 @@ func TestAReportIsWrittenAtOnce(t *testing.T) {
 		at := time.Now()
 		oldest := punch.Microseconds(at.Add(-time.Hour))
 		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 12, Oldest: oldest, Now: at.Add(2 * time.Second)}, at)
-		time.Sleep(s.cfg.Every + time.Second)
-		synctest.Wait()
+		synctest.Sleep(s.cfg.Every + time.Second)
 		if c := s.db.contact(t, "eu eu/acme gate"); c.Waiting != 12 || !c.Oldest.Equal(oldest) || *c.ClockOffset != 2*time.Second {
 			t.Errorf("the contact is %+v", c)
 		}
 		s.db.statementsSince()
 		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{}, time.Now())
 		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 99, Oldest: oldest}, at.Add(-time.Second)) // arrived late
-		time.Sleep(s.cfg.Every)
-		synctest.Wait()
+		synctest.Sleep(s.cfg.Every)
 		if c := s.db.contact(t, "eu eu/acme gate"); c.Waiting != 0 || s.db.statementsSince() != 1 {
 			t.Errorf("the contact is %+v", c)
 		}
 		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{}, time.Now()) // the same again is a mere contact
-		time.Sleep(s.cfg.Every)
-		synctest.Wait()
+		synctest.Sleep(s.cfg.Every)
 		if n := s.db.statementsSince(); n != 0 {
 			t.Errorf("an equal report took %d statements", n)
 		}
@@ -201,13 +198,11 @@ func TestNothingIsLostWhileADatabaseIsAway(t *testing.T) {
 		defer s.Close(t.Context()) //nolint:errcheck // it never fails
 		s.Report(board.Actor{}, "eu/acme", "gate", punch.Waiting{Count: 1, Oldest: time.Now()}, time.Now())
 		s.Report(board.Actor{}, "us/initech", "gate", punch.Waiting{Count: 2, Oldest: time.Now()}, time.Now())
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		synctest.Sleep(time.Minute)
 		s.db.mu.Lock()
 		s.db.away = false
 		s.db.mu.Unlock()
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		synctest.Sleep(time.Minute)
 		if c := s.db.contact(t, "eu eu/acme gate"); c.Waiting != 1 {
 			t.Errorf("the contact is %+v", c)
 		}
@@ -217,8 +212,7 @@ func TestNothingIsLostWhileADatabaseIsAway(t *testing.T) {
 		s.db.mu.Lock()
 		s.db.moving = ""
 		s.db.mu.Unlock()
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		synctest.Sleep(time.Minute)
 		if c := s.db.contact(t, "us us/initech gate"); c.Waiting != 2 {
 			t.Errorf("the contact is %+v", c)
 		}
@@ -235,8 +229,7 @@ func TestSourcesAreBounded(t *testing.T) {
 			t.Errorf("%d sources are in memory, want 2", n)
 		}
 		s.Start(t.Context())
-		time.Sleep(forgetAfter + time.Minute)
-		synctest.Wait()
+		synctest.Sleep(forgetAfter + time.Minute)
 		if n := s.held.Load(); n != 0 {
 			t.Errorf("%d sources are in memory an hour after their last contact", n)
 		}

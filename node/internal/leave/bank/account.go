@@ -2,10 +2,9 @@ package bank
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"math"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"

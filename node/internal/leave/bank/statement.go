@@ -59,8 +59,10 @@ type replay struct {
 // Statement returns the account from one date to another, including the payouts of the last. If from is before the account's
 // start, the statement begins there, but has the payouts that closed runs have recorded for the earlier dates.
 func (a *Account) Statement(from, to attendance.Date) Statement {
-	r := replay{Account: a, from: from}
-	r.End = State{Amounts: slices.Clone(a.Start.Amounts), Debt: a.Start.Debt}
+	r := replay{
+		Account: a, from: from,
+		End: State{Amounts: slices.Clone(a.Start.Amounts), Debt: a.Start.Debt},
+	}
 	r.Balance = r.End.balance()
 	r.Statement.Opening = r.Balance
 	for i := range a.Paid {

@@ -1,12 +1,11 @@
 package bank_test
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"

@@ -1,13 +1,12 @@
 package ledger
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"hash/fnv"
 	"math"
 	"slices"
 	"strconv"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 )

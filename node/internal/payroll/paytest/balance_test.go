@@ -125,7 +125,7 @@ func (b *leaveBook) ruleOn(d date) leaveRule {
 		}
 		return found
 	}
-	general, own := latest(b.Company, leaveRule{leaveAmount: leaveAmount{Days: b.PerYear}}), latest(b.Personal, leaveRule{})
+	general, own := latest(b.Company, leaveRule{Days: b.PerYear}), latest(b.Personal, leaveRule{})
 	return leaveRule{
 		leaveAmount: cmp.Or(own.leaveAmount, general.leaveAmount), Kind: cmp.Or(own.Kind, general.Kind),
 		Accrual: cmp.Or(own.Accrual, general.Accrual), Percent: cmp.Or(own.Percent, general.Percent),

@@ -1,13 +1,12 @@
 package paytest
 
 import (
+	"encoding/json/v2"
 	"flag"
 	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"

@@ -1,6 +1,7 @@
 package paytest
 
 import (
+	"encoding/json/v2"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
@@ -8,8 +9,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
 	"github.com/punchclock/punchclock/node/internal/change/effect"

@@ -77,14 +77,13 @@ func newWorld(t *testing.T) *world {
 
 // startPhone runs the checks of the employee's page in one process of Node.js.
 func (w *world) startPhone(t *testing.T) {
-	if err := exec.CommandContext(t.Context(), "node", "-e", "require('crypto').webcrypto.subtle.generateKey('Ed25519', false, ['sign'])").Run(); err != nil {
-		t.Skip("the phone's checks need Node.js 18.4 or newer, which scripts/setup linters installs:", err)
+	if _, err := exec.LookPath("node"); err != nil {
+		t.Skip("Node.js is not installed")
 	}
 	script := filepath.Join(t.TempDir(), "phone.mjs")
 	built := esbuild.Build(esbuild.BuildOptions{
 		EntryPoints: []string{"testdata/phone.mjs"}, Outfile: script, Bundle: true, Write: true,
 		Platform: esbuild.PlatformNode, Format: esbuild.FormatESModule,
-		Banner: map[string]string{"js": "globalThis.crypto ??= (await import('node:crypto')).webcrypto;"}, // Node.js 18 lacks it
 	})
 	if len(built.Errors) > 0 {
 		t.Fatal(esbuild.FormatMessages(built.Errors, esbuild.FormatMessagesOptions{}))

@@ -2,12 +2,11 @@ package paytest
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	productsettings "github.com/punchclock/punchclock/node/internal/company/settings"

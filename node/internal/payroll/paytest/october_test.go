@@ -21,11 +21,9 @@ func october(day int) date { return dateOf(time.Date(2026, time.October, day, 0,
 
 func TestTheOfficesPayIsTheCalculators(t *testing.T) {
 	c := &company{
-		settings: settings{
-			Zone: "Asia/Shanghai", WorkDate: "start", DeductLunch: true,
-			UsualLunch: &shift{Start: 12 * hour, End: 13 * hour}, TimeOff: timeOffPay{Worked: []string{"出差"}},
-			Pay: payRules{Tiers: []tier{{"day", 8 * hour, 1.5, 30}, {restDay, 0, 2, 0}, {"holiday", 0, 3, 0}}},
-		},
+		Zone: "Asia/Shanghai", WorkDate: "start", DeductLunch: true,
+		UsualLunch: &shift{Start: 12 * hour, End: 13 * hour}, TimeOff: timeOffPay{Worked: []string{"出差"}},
+		Pay:      payRules{Tiers: []tier{{"day", 8 * hour, 1.5, 30}, {restDay, 0, 2, 0}, {"holiday", 0, 3, 0}}},
 		holidays: map[date]string{october(10): "as_friday"},
 	}
 	for i, part := range []string{full, full, full, restDay, substitute, restDay, restDay} {
@@ -39,7 +37,7 @@ func TestTheOfficesPayIsTheCalculators(t *testing.T) {
 }
 
 func TestTheFactorysPayIsTheCalculators(t *testing.T) {
-	c := &company{settings: settings{
+	c := &company{
 		Zone: "Europe/Amsterdam", WorkDate: "start", OutsideShift: &approval{ShortLunch: true},
 		Pay: payRules{
 			Tiers: []tier{{Basis: "target", Multiplier: 1.5}},
@@ -48,7 +46,7 @@ func TestTheFactorysPayIsTheCalculators(t *testing.T) {
 				{Name: "Weekend", Weekdays: []string{"saturday", "sunday"}},
 			},
 		},
-	}}
+	}
 	early := weekOf(5, &shift{Start: 6 * hour, End: 14 * hour})
 	late := weekOf(5, &shift{Start: 14 * hour, End: 22 * hour})
 	night := weekOf(6, &shift{Start: 22 * hour, End: 30 * hour})

@@ -64,8 +64,8 @@ func restaurants(t *testing.T, from date) *company {
 	holidays, weekday := map[date]string{from + from%14: full}, from.time().Weekday()
 	sites := []*site{{ID: "soho", zone: east, holidays: holidays}, {ID: "venice", zone: west, holidays: holidays, Pay: &california}}
 	return &company{
-		settings: settings{WorkDate: "start", Open: true, Pay: federal, Workplace: &workplace{Sites: sites}},
-		oldWeek:  weekday, newWeek: weekday, holidays: holidays,
+		WorkDate: "start", Open: true, Pay: federal, Workplace: &workplace{Sites: sites},
+		oldWeek: weekday, newWeek: weekday, holidays: holidays,
 	}
 }
 

@@ -4,11 +4,10 @@
 package roster
 
 import (
+	"encoding/json/jsontext"
 	"net/mail"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"

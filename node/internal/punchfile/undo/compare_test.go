@@ -45,9 +45,9 @@ type service struct {
 func (s *service) correct(step Step) {
 	for _, c := range step.Corrections {
 		s.writes++
-		s.AddCorrections([]correction.Entry{{Employee: c.Employee, Correction: attendance.Correction{
-			ID: c.ID, Op: c.Op, Target: c.Target, Reason: c.Reason, Decision: attendance.Accepted, MadeAt: time.Unix(s.writes, 0),
-		}}})
+		s.AddCorrections([]correction.Entry{{
+			Employee: c.Employee, ID: c.ID, Op: c.Op, Target: c.Target, Reason: c.Reason, Decision: attendance.Accepted, MadeAt: time.Unix(s.writes, 0),
+		}})
 	}
 }
 

@@ -131,9 +131,9 @@ func (s *Splitter) Split(corrections []Correction) (parts []Part) {
 
 // Entry returns a correction in the form in which it is stored, but without its author, time and decision.
 func (c *Correction) Entry() correction.Entry {
-	return correction.Entry{Employee: c.Employee, Correction: attendance.Correction{
-		ID: c.ID, Op: c.Op, Target: c.Target, WorkDate: c.WorkDate, Reason: c.Reason,
-	}}
+	return correction.Entry{
+		Employee: c.Employee, ID: c.ID, Op: c.Op, Target: c.Target, WorkDate: c.WorkDate, Reason: c.Reason,
+	}
 }
 
 // Groups yields parts in groups of at most size parts and size corrections, or alone if they have more.

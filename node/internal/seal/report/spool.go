@@ -1,9 +1,8 @@
 package report
 
 import (
+	"encoding/json/v2"
 	"os"
-
-	"github.com/go-json-experiment/json"
 )
 
 // spoolMemory is how many bytes a spool keeps in memory, so that a small company's report needs no writable folder.

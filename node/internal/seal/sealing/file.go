@@ -3,9 +3,8 @@ package sealing
 import (
 	"bufio"
 	"bytes"
+	"encoding/json/v2"
 	"io"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/seal"
 )

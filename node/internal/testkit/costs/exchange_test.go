@@ -1,12 +1,11 @@
 package costs
 
 import (
+	"encoding/json/v2"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 )
 
 // exchange is a request with its response. It is made before a measurement and examined after it, so that the test's own

@@ -87,8 +87,7 @@ func startNode(t *testing.T, databaseURL string) *node {
 // awaitPolls returns when the polls for sessions and leavers have just run, which leaves five seconds without any.
 func (n *node) awaitPolls() {
 	const bothEvery = 10 * time.Second
-	time.Sleep(bothEvery - time.Since(n.started)%bothEvery)
-	synctest.Wait()
+	synctest.Sleep(bothEvery - time.Since(n.started)%bothEvery)
 }
 
 // awaitQuiet is like awaitPolls, and also loads the directory again, so that no request happens to refresh its company's entry.

@@ -2,11 +2,11 @@ package costs
 
 import (
 	_ "embed"
+	"encoding/json/v2"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"

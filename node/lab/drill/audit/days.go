@@ -3,14 +3,13 @@ package audit
 import (
 	"bytes"
 	"context"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )

@@ -1,11 +1,11 @@
 package audit
 
 import (
+	"encoding/binary"
 	"fmt"
 	"strings"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 )
 
 // differences lists in which fields two sides do not agree.
@@ -52,14 +52,10 @@ func instant(t *time.Time) string {
 // idTime returns the time inside a UUIDv7, or the zero time for any other text.
 func idTime(id string) time.Time {
 	u, err := uuid.Parse(id)
-	if err != nil || u.Version() != 7 {
+	if err != nil || u[6]>>4 != 7 {
 		return time.Time{}
 	}
-	var ms int64
-	for _, b := range u[:6] {
-		ms = ms<<8 | int64(b)
-	}
-	return time.UnixMilli(ms).UTC()
+	return time.UnixMilli(int64(binary.BigEndian.Uint64(u[:]) >> 16)).UTC()
 }
 
 // claimedAt returns the instant of the punch by the claim.

@@ -3,12 +3,12 @@ package audit
 import (
 	"bytes"
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"slices"
 	"time"
+	"uuid"
 
-	"github.com/go-json-experiment/json"
-	"github.com/google/uuid"
 	"pgregory.net/rapid"
 )
 

@@ -1,14 +1,13 @@
 package audit
 
 import (
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"os"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Ledger is an append-only file with a line before and a line after every request. Its methods return after the

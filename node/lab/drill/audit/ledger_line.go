@@ -2,12 +2,11 @@ package audit
 
 import (
 	"bufio"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"time"
-
-	"github.com/go-json-experiment/json"
 )
 
 // Claim is a request as plain values. Times are whole microseconds in UTC.

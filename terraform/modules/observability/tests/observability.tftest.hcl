@@ -20,7 +20,7 @@ variables {
   image       = "ami-0123456789abcdef0"
   key_arn     = "arn:aws:kms:eu-west-1:123456789012:key/mrk-00000000000000000000000000000000"
   artifacts   = "punchclock-artifacts-123456789012-eu-west-1"
-  release     = { version = "v0.158.0", sha256 = "3333333333333333333333333333333333333333333333333333333333333333" }
+  release     = { version = "v0.167.0", sha256 = "3333333333333333333333333333333333333333333333333333333333333333" }
   grafana     = { version = "v11.6.0", sha256 = "4444444444444444444444444444444444444444444444444444444444444444" }
   subscribers = { page = ["oncall@example.com", "https://pager.example.com/hook"], ticket = [] }
 }
