@@ -120,7 +120,7 @@ var badPunches = map[string]struct {
 	"note, half a pair": {body: with(`"note":"\ud83d"`), field: "note", detail: "UTF-8", beyond: true},
 	"company":           {body: with(`"company":"rival"`), field: "company", detail: "is not a field of a punch"},
 	"case of a name":    {body: with(`"Note":"x"`), field: "Note", detail: "is not a field of a punch"},
-	"a name twice":      {body: with(`"kind":"out"`), field: "kind", detail: "must appear only once", beyond: true},
+	"a name twice":      {body: with(`"kind":"out"`), field: "kind", detail: "must appear only once"},
 	"endless name":      {body: with(`"` + strings.Repeat("x", 100) + `":1`), field: strings.Repeat("x", 64), detail: "is not a field of a punch"},
 }
 
