@@ -85,6 +85,20 @@ func TestUnknownKeysAreFatal(t *testing.T) {
 	}
 }
 
+// Two pasted examples that each begin with --- make two documents.
+func TestNoSettingIsIgnoredAfterADocumentMarker(t *testing.T) {
+	for _, text := range []string{"---\nweight: 3\n---\nqueue-max-items: 9\n", "---\n# ours\n---\nweight: 3\n"} {
+		if _, err := parse(t, with("--settings="+mustFile(t, text)), nil); err == nil || !strings.Contains(err.Error(), "---") {
+			t.Errorf("%q: %v, want an error that names the marker", text, err)
+		}
+	}
+	for _, text := range []string{"---\nweight: 3\n...\n", "weight: 3\n---\n# nothing more\n", "\ufeff---\r\nweight: 3\r\n"} {
+		if got, err := parse(t, with("--settings="+mustFile(t, text)), nil); err != nil || got.Weight != 3 {
+			t.Errorf("%q: %v, want the weight 3", text, err)
+		}
+	}
+}
+
 func TestWrongValuesNameTheSetting(t *testing.T) {
 	for setting, args := range map[string][]string{
 		"name":                          {"--name=a b"},

@@ -10,6 +10,8 @@ import (
 
 	"github.com/alecthomas/kong"
 	"go.yaml.in/yaml/v4"
+
+	"github.com/punchclock/punchclock/node/internal/plumbing/yamltext"
 )
 
 // EnvPrefix begins the name of every environment variable that is a setting.
@@ -73,11 +75,15 @@ type file map[string]yaml.Node
 
 // loadYAML reads a settings file for kong.
 func loadYAML(r io.Reader) (kong.Resolver, error) {
-	settings := file{}
-	if err := yaml.NewDecoder(r).Decode(&settings); err != nil && !errors.Is(err, io.EOF) {
+	text, err := io.ReadAll(r)
+	if err != nil {
 		return nil, fmt.Errorf("settings file: %w", err)
 	}
-	return settings, nil
+	settings, err := yamltext.Map[yaml.Node](text)
+	if err != nil {
+		return nil, fmt.Errorf("settings file: %w", err)
+	}
+	return file(settings), nil
 }
 
 // Validate implements kong.Resolver: every key must be a flag of some command.

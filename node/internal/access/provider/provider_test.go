@@ -19,6 +19,7 @@ const minimal = `issuer: "https://id.example", client-id: c, company: acme`
 func TestWrongSettings(t *testing.T) {
 	for text, want := range map[string]string{
 		`[a]`:                                                         "must map",
+		"a: {" + minimal + "}\n---\nb: {}":                            "---",
 		`A/b: {` + minimal + `}`:                                      "the id must",
 		`a: {issuer: "http://id.example"}`:                            "https URL",
 		`a: {issuer: "https://id.example"}`:                           "client-id is required",

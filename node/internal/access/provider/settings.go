@@ -6,15 +6,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v4"
-
+	"github.com/punchclock/punchclock/node/internal/plumbing/yamltext"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -57,10 +55,8 @@ func ValidID(id string) bool { return validID.MatchString(id) }
 
 // Parse reads a YAML map of ids to settings, fills in the defaults and sorts by id. plainHTTP allows http URLs.
 func Parse(text string, plainHTTP bool) ([]Settings, error) {
-	var byID map[string]Settings
-	decoder := yaml.NewDecoder(strings.NewReader(text))
-	decoder.KnownFields(true)
-	if err := decoder.Decode(&byID); err != nil && !errors.Is(err, io.EOF) {
+	byID, err := yamltext.Map[Settings]([]byte(text))
+	if err != nil {
 		return nil, fmt.Errorf("must map each provider's id to its settings: %w", err)
 	}
 	if len(byID) > maxProviders {

@@ -11,6 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/punchclock/punchclock/node/internal/plumbing/yamltext"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
@@ -46,9 +47,9 @@ type Terminal struct {
 
 // UnmarshalText reads the value of the setting, which is YAML.
 func (t *Terminals) UnmarshalText(text []byte) error {
-	var each map[string]yaml.Node
-	if err := yaml.Unmarshal(text, &each); err != nil {
-		return err
+	each, err := yamltext.Map[yaml.Node](text)
+	if err != nil {
+		return fmt.Errorf("must map each terminal's serial number to its settings: %w", err)
 	}
 	*t = make(Terminals, len(each))
 	for _, serial := range slices.Sorted(maps.Keys(each)) {

@@ -21,6 +21,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/config"
 	"github.com/punchclock/punchclock/node/internal/plumbing/atomicfile"
+	"github.com/punchclock/punchclock/node/internal/plumbing/yamltext"
 )
 
 // LocalDatabase is where Debian's PostgreSQL listens. It identifies a client by its system account.
@@ -68,8 +69,8 @@ func (m Machine) Plan(given Settings) (Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	var have map[string]any
-	if err := yaml.Unmarshal(text, &have); err != nil {
+	have, err := yamltext.Map[any](text)
+	if err != nil {
 		return nil, fmt.Errorf("%s: %w", m.File(), err)
 	}
 	if len(have) == 0 {
