@@ -22,10 +22,9 @@ func (n *Node) openTimesheet(context.Context) (err error) {
 	cfg := fold.DefaultConfig(n.self.Node, n.self.Region)
 	cfg.Linger = n.tempo.Poll(cfg.Linger)
 	cfg.PollEvery = n.tempo.Poll(cfg.PollEvery)
-	cfg.RollbackWindow = n.cfg.RollbackWindow
 	n.folder, err = fold.New(cfg, fold.Deps{
 		Store: n.db, Present: store.Present{DB: n.db}, View: n.placement.Workers, Homes: n.workHomes, Yield: n.gate.Yield, Busy: n.databaseBusy,
-		Mixed: n.besideAnotherRelease, Level: n.foldingLevel,
+		Deployed: n.db.Deployed, Level: n.foldingLevel,
 		Log: n.log, Meter: n.telemetry.MeterProvider, Tracer: n.telemetry.TracerProvider, Clock: n.clock,
 	})
 	if err == nil {

@@ -37,6 +37,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/status"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/region"
 	"github.com/punchclock/punchclock/region/gossip"
 	"github.com/punchclock/punchclock/tracing"
@@ -144,7 +145,7 @@ func New(cfg config.Node, deps Deps) (*Node, error) {
 		tempo: deps.Tempo, fakeDialer: deps.FakeDialer, gate: gate, idle: idle, receiver: forward.Receiver{Release: Version},
 		self: region.Member{ // PeerAddr follows once the peer listener is bound
 			Node: name, Region: home, PublicURL: cfg.Public.URL, PublicAddrs: publicAddrs(cfg.Public.Addresses), Weight: cfg.Weight,
-			Release: Version,
+			Release: Version, NewestVersion: uint32(upgrade.Newest),
 		},
 		failed: make(chan error, 3), // one for each listener
 	}
@@ -210,6 +211,7 @@ func (n *Node) start(ctx context.Context) error {
 		{"push", n.startPush},
 		{"sign-in", n.startSignIn},
 		{"sealing", n.startSealing},
+		{"upgrading", n.startUpgrading},
 		{"public listener", n.startPublic},
 	} {
 		n.monitor.Set(health.Starting, "starting: "+step.name)

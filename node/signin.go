@@ -41,14 +41,3 @@ func (n *Node) startSignIn(ctx context.Context) error {
 	})
 	return nil
 }
-
-// besideAnotherRelease reports whether gossip knows a node of another release. The refold is safe from a stale view,
-// because it counts days from the last time that this was true.
-func (n *Node) besideAnotherRelease() bool {
-	view := n.cluster.Snapshot()
-	releases := make(map[string]bool)
-	for _, m := range view.Members() {
-		releases[m.Release] = true
-	}
-	return len(releases) > 1
-}

@@ -348,7 +348,7 @@ func (n *Node) startControls(ctx context.Context) error {
 	n.reporter.Deps = status.Deps{
 		Self: n.self, Cluster: n.cluster, Switches: &n.switches, Regions: n.regions, Gate: n.gate, Dispatch: n.dispatch,
 		Gossip: n.gossip, DB: n.db, Folder: n.folder, Replication: &n.replication,
-		RollbackWindow: n.cfg.RollbackWindow, Mixed: n.besideAnotherRelease, Log: n.log, Clock: n.clock, Tempo: n.tempo,
+		Log: n.log, Clock: n.clock, Tempo: n.tempo,
 	}
 	n.closer.goUntilClosed(ctx, "regions with nodes", n.reporter.WatchRegions)
 

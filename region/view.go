@@ -55,8 +55,10 @@ type Member struct {
 	PublicAddrs []netip.Addr
 	Weight      uint16 // relative capacity; an ordinary node has 100
 	Release     string // the program's version, for people; empty if gossip had no room for it
-	Load        Load
-	StateAt     time.Time // when this node first saw the member in State
+	// NewestVersion is the highest version of a deployment that the node runs on. Release 0.7 does not say, and has 0.
+	NewestVersion uint32
+	Load          Load
+	StateAt       time.Time // when this node first saw the member in State
 	// DatabaseDistance is the node's round trip to PostgreSQL's primary. It is 0 on CockroachDB.
 	DatabaseDistance time.Duration
 }

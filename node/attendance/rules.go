@@ -22,7 +22,18 @@ type RuleSet struct {
 	Settings  []Settings
 	Schedules []Schedule
 	Holidays  []Holiday
+	Upgrades  []Upgrade
 }
+
+// Upgrade says that a company's days are calculated by a newer rules version from a date on. A release that corrects a calculation
+// keeps the earlier one for the dates before, so that it changes no hours that have been paid.
+type Upgrade struct {
+	RulesVersion int  `json:"rules_version"`
+	From         Date `json:"from"`
+}
+
+// baseRulesVersion calculates the dates that no Upgrade covers.
+const baseRulesVersion = 5
 
 // Rules are the compiled rules of one company. They do not change, so goroutines may share them.
 type Rules struct {
@@ -31,6 +42,18 @@ type Rules struct {
 	holidays    map[holidayKey]*Holiday
 	makeUpDays  map[holidayKey]time.Weekday // nil without any
 	weekChanges []Date                      // the first dates of weeks that begin on another day than the week before
+	upgrades    []Upgrade
+}
+
+// VersionOn returns the rules version by which a date is calculated. A corrected calculation asks it whether it applies.
+func (r *Rules) VersionOn(d Date) int {
+	version := baseRulesVersion
+	for _, u := range r.upgrades {
+		if u.From <= d {
+			version = max(version, u.RulesVersion)
+		}
+	}
+	return version
 }
 
 type settings struct {
@@ -78,6 +101,7 @@ type holidayKey struct {
 // first version applies. Before the first version of a schedule, the schedule has no shifts. Errors are Invalid.
 func NewRules(set RuleSet) (*Rules, error) {
 	r := &Rules{schedules: make([]schedule, 0, len(set.Schedules)), holidays: make(map[holidayKey]*Holiday, len(set.Holidays))}
+	r.upgrades = slices.Clone(set.Upgrades)
 	if len(set.Settings) == 0 {
 		return nil, punch.InvalidField("settings", "must have at least one version; a company needs a time zone")
 	}

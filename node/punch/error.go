@@ -28,6 +28,7 @@ const (
 	Degraded         Code = "degraded"    // not served at this level of degradation; never returned for a punch
 	Suspended        Code = "suspended"   // an operator has suspended the company; the device keeps its punches
 	Unavailable      Code = "unavailable" // not known to be committed; a retry finds out
+	Upgrading        Code = "upgrading"   // needs a version that the deployment does not have yet; never returned for a punch
 	NotHome          Code = "not_home"    // routed under an old home; only between nodes
 )
 

@@ -51,6 +51,7 @@ func marshal(m proto.Message) []byte {
 func encodeMeta(m region.Member) []byte {
 	meta := &gossippb.Meta{
 		Region: string(m.Region), State: states[m.State], PeerAddr: m.PeerAddr, PublicUrl: m.PublicURL, Weight: uint32(m.Weight),
+		NewestVersion: m.NewestVersion,
 	}
 	for _, a := range m.PublicAddrs {
 		meta.PublicAddrs = append(meta.PublicAddrs, a.AsSlice())
@@ -93,6 +94,7 @@ func decodeMeta(b []byte) (m region.Member, err error) {
 	}
 	m.Weight = uint16(min(meta.GetWeight(), 1<<16-1))
 	m.Release = releaseOf(meta.GetRelease())
+	m.NewestVersion = meta.GetNewestVersion()
 	m.DatabaseDistance = time.Duration(meta.GetDatabaseMillis()) * time.Millisecond
 	for _, addr := range meta.GetPublicAddrs() {
 		// An address that no client can dial is left out. The node itself is well, and its peers can call it.

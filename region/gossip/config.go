@@ -19,7 +19,7 @@ import (
 // Config describes this node and the nodes that it may gossip with.
 type Config struct {
 	// Self is this node as others see it: Node (see NodeName), Region, PeerAddr, PublicURL, PublicAddrs, Weight
-	// and Release. State is its first state.
+	// Release and NewestVersion. State is its first state.
 	Self region.Member
 	// Addr is the IP address and port to listen on, TCP and UDP. Port 0 is a free port, and no address means all.
 	// With "none" no socket is opened, and the view shows only this node, with its state and load.

@@ -85,6 +85,7 @@ type migrateCommand struct {
 	Regions []string `help:"Regions that the database must have, the primary region first. The command removes no region."`
 
 	BesideOtherTables bool `help:"Allow the first migration in a PostgreSQL database that has another application's tables. They stay as they are, but backups include them."`
+	NodesStopped      bool `help:"Confirm that no node runs. A database of a release before the previous one needs this, because its nodes cannot run beside the new ones."`
 }
 
 // Run implements the command. It has no time limit of its own, because each migration has one.
@@ -93,11 +94,9 @@ func (c *migrateCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	migrate := store.Migrate
-	if c.BesideOtherTables {
-		migrate = store.MigrateBeside
-	}
-	done, err := migrate(ctx, url, c.Regions, slog.New(slog.DiscardHandler))
+	done, err := store.Migration{
+		URL: url, Regions: c.Regions, Log: slog.New(slog.DiscardHandler), Beside: c.BesideOtherTables, NodesStopped: c.NodesStopped,
+	}.Run(ctx)
 	if err != nil {
 		return err
 	}

@@ -63,6 +63,8 @@ var examples = map[string]string{ //nolint:gosec // the examples name files with
 	"upgrade status":       ``,
 	"upgrade check":        `--to=0.7`,
 	"upgrade finalize":     ``,
+	"upgrade hold":         ``,
+	"upgrade resume":       ``,
 	"doctor":               `--settings=node.yaml`,
 	"status":               `--ops-url=http://127.0.0.1:9090 --token-file=status.token`,
 	"top":                  `--ops-url=http://127.0.0.1:9090 --token-file=status.token`,

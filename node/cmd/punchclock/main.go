@@ -28,7 +28,7 @@ type commands struct {
 	Init      initCommand      `cmd:"" group:"operate" help:"Set up Punchclock on this machine, start it, and print the owner's sign-in link. Safe to repeat."`
 	Node      nodeCommand      `cmd:"" group:"operate" help:"Run a node."`
 	Migrate   migrateCommand   `cmd:"" group:"operate" help:"Bring the schema of the database up to date. Safe to repeat, and to run on two machines at once."`
-	Upgrade   upgradeCommand   `cmd:"" group:"operate" help:"Finalize an upgrade, or show whether you can still roll back."`
+	Upgrade   upgradeCommand   `cmd:"" group:"operate" help:"Show, hold back or raise the version of the deployment."`
 	Doctor    doctorCommand    `cmd:"" group:"operate" help:"Check a node's settings, certificates, keys, ports, clock and database for problems. Exit status 1: something needs fixing."`
 	Status    statusCommand    `cmd:"" group:"operate" help:"Show the cluster as a node sees it. Exit status 3: a region that is in use and not evacuated has no live node."`
 	Top       topCommand       `cmd:"" group:"operate" help:"Watch regions, nodes and punches in the terminal. The view updates once a second."`

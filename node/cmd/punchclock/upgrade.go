@@ -11,15 +11,17 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // upgradeCommand is `punchclock upgrade`.
 type upgradeCommand struct {
-	Status   upgradeStatusCommand   `cmd:"" help:"Show whether the upgrade is finalized, and whether a release that cannot read compact days is connected."`
-	Check    upgradeCheckCommand    `cmd:"" help:"Check that the previous release can read the rules of every company. Exit status 1: a rollback is unsafe."`
-	Finalize upgradeFinalizeCommand `cmd:"" help:"Store days and changes compactly from now on. Use the migrator's account."`
+	Status   upgradeStatusCommand   `cmd:"" help:"Show the deployment's version, when it will rise, and how many companies await one-time corrections."`
+	Check    upgradeCheckCommand    `cmd:"" help:"Check whether the previous release can still be installed. Exit status 1: the version has been raised."`
+	Finalize upgradeFinalizeCommand `cmd:"" help:"Raise the deployment's version now, which ends the time for a rollback. Use the migrator's account."`
+	Hold     upgradeHoldCommand     `cmd:"" help:"Keep the deployment's version from rising by itself. Use the migrator's account."`
+	Resume   upgradeResumeCommand   `cmd:"" help:"End a hold. Use the migrator's account."`
 }
 
 type upgradeStatusCommand struct{ database }
@@ -47,78 +49,132 @@ func (c *upgradeCheckCommand) release() string {
 
 // Run implements the command.
 func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
-	const previous = storedrules.PreviousRelease
+	const previous = upgrade.PreviousRelease
 	if c.release() == "" {
 		return &client.ExitError{Status: exitInvalid, Err: fmt.Errorf("--to: must be a version such as %s, is %.32q", previous, c.To)}
 	}
 	if c.release() != previous {
 		return fmt.Errorf("a rollback is unsafe: this release goes back only to %s; an earlier release needs a backup from its time", previous)
 	}
-	ctx, db, done, err := c.begin(ctx)
+	_, db, done, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	companies, err := db.CompaniesWithRulesAbove(ctx, storedrules.PreviousVersion)
-	if err != nil {
-		return err
+	if db.Deployed().Raised() {
+		return fmt.Errorf("a rollback is unsafe: the deployment has version %d, on which %s does not start; it needs a backup from its time",
+			db.Deployed(), previous)
 	}
-	if len(companies) > 0 {
-		return fmt.Errorf("a rollback is unsafe: %s cannot read the rules of these companies: %s", previous, strings.Join(companies, ", "))
-	}
-	fmt.Fprintf(out, "%[1]s can read the rules of every company. It does not start with node settings that are newer than it: run the\n"+
-		"`doctor` of %[1]s with each node's settings first.\n", previous)
+	fmt.Fprintf(out, "the deployment's version has not been raised, so you can roll back by installing %s\n", previous)
 	return nil
 }
 
 type upgradeFinalizeCommand struct {
 	database
-	Force   bool   `help:"Finalize although older releases are connected, or the database cannot tell."`
-	Changes string `enum:"keep,compact,json" default:"keep" help:"Format of new rows in the table changes: compact, json (needed for a changefeed on that table), or keep to leave it as last chosen. The first default is compact."`
+	Force   bool   `help:"Raise the version although an older node is seen, or nothing can tell. Such a node then takes only punches."`
+	Changes string `enum:"keep,compact,json" default:"keep" help:"Instead of raising the version, choose the format of new rows in the table changes: compact, or json for a changefeed on that table."`
 }
 
 // Run implements the command.
 func (c *upgradeFinalizeCommand) Run(ctx context.Context, out io.Writer) error {
-	ctx, db, done, err := c.begin(ctx)
+	return c.editUpgrade(ctx, out, func(s *store.UpgradeState, older connections) error {
+		if c.Changes != "keep" {
+			s.JSONChanges = c.Changes == "json"
+			return nil
+		}
+		if !s.Version.Raised() && !c.Force {
+			if err := older.checkNone(s); err != nil {
+				return err
+			}
+		}
+		s.Raise()
+		return nil
+	})
+}
+
+// connections is what the database shows of older releases.
+type connections struct {
+	count int
+	known bool
+}
+
+// checkNone returns an error if the new nodes or the database see an older release, or if neither of them can tell.
+func (older connections) checkNone(s *store.UpgradeState) error {
+	reported := s.Window.Current(s.Now)
+	switch {
+	case reported && s.Window.Older != "":
+		return fmt.Errorf("the node %s runs an older release: upgrade or stop it first (`punchclock status` lists the nodes)", s.Window.Older)
+	case older.count > 0:
+		return fmt.Errorf("an older release has %d connections to the database: upgrade or stop its nodes and commands first "+
+			"(`punchclock status` lists the nodes)", older.count)
+	case !reported && !older.known:
+		return errors.New("no node of this release has reported yet, and this database does not show whether older nodes run: " +
+			"upgrade the nodes first, or repeat with --force if all nodes are stopped")
+	}
+	return nil
+}
+
+type upgradeHoldCommand struct{ database }
+
+// Run implements the command.
+func (c *upgradeHoldCommand) Run(ctx context.Context, out io.Writer) error {
+	return c.editUpgrade(ctx, out, func(s *store.UpgradeState, _ connections) error {
+		if s.Version.Raised() {
+			return errors.New("the deployment already has the newest version, so there is nothing to hold back")
+		}
+		s.Window.Held = true
+		return nil
+	})
+}
+
+type upgradeResumeCommand struct{ database }
+
+// Run implements the command.
+func (c *upgradeResumeCommand) Run(ctx context.Context, out io.Writer) error {
+	return c.editUpgrade(ctx, out, func(s *store.UpgradeState, _ connections) error {
+		s.Window.Held = false
+		return nil
+	})
+}
+
+// editUpgrade changes the state of the upgrade, and prints the result.
+func (d *database) editUpgrade(ctx context.Context, out io.Writer, edit func(*store.UpgradeState, connections) error) error {
+	ctx, db, done, err := d.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	u, err := db.Upgrade(ctx)
-	if err != nil {
+	var older connections
+	if older.count, older.known, err = db.OlderConnections(ctx); err != nil {
 		return err
 	}
-	if u.FinalizedAt.IsZero() && !c.Force {
-		switch older, known, err := db.OlderConnections(ctx); {
-		case err != nil:
-			return err
-		case !known:
-			return errors.New("this database does not show whether older nodes run: check that `punchclock status` shows the new " +
-				"release everywhere, then repeat with --force, and with --changes=json if a changefeed reads the table changes")
-		case older > 0:
-			return fmt.Errorf("an older release, which cannot read compact days, has %d connections to the database: "+
-				"upgrade or stop its nodes and commands first (`punchclock status` lists the nodes)", older)
-		}
-	}
-	if err := db.Finalize(ctx, c.Changes == "json" || (c.Changes == "keep" && u.JSONChanges)); err != nil {
+	if _, err := db.EditUpgrade(ctx, func(s *store.UpgradeState) error { return edit(s, older) }); err != nil {
 		return err
 	}
 	return printUpgrade(ctx, out, db)
 }
 
 func printUpgrade(ctx context.Context, out io.Writer, db *store.DB) error {
-	u, err := db.Upgrade(ctx)
-	at := u.FinalizedAt.Format(time.RFC3339)
-	switch {
-	case err != nil:
+	s, err := db.UpgradeState(ctx)
+	if err != nil {
 		return err
-	case u.FinalizedAt.IsZero():
-		fmt.Fprintln(out, "not finalized: days and changes are stored as JSON")
-	case u.JSONChanges:
-		fmt.Fprintf(out, "finalized at %s: new days are compact, and new changes are JSON\n", at)
-	default:
-		fmt.Fprintf(out, "finalized at %s: new days and changes are compact\n", at)
 	}
+	if s.Version.Raised() {
+		left, err := db.CountUncorrected(ctx)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(out, "version      %d, finalized at %s\n", s.Version, s.RaisedAt.Format(time.RFC3339))
+		fmt.Fprintf(out, "corrections  %s\n", upgrade.DescribeCorrections(left))
+	} else {
+		fmt.Fprintf(out, "version      %d of %d, so you can still roll back to %s\n", s.Version, upgrade.Newest, upgrade.PreviousRelease)
+		fmt.Fprintf(out, "window       %s\n", s.Window.Describe(s.Now))
+	}
+	form := "compact"
+	if s.JSONChanges {
+		form = "JSON"
+	}
+	fmt.Fprintf(out, "changes      new rows are %s\n", form)
 	older, _, err := db.OlderConnections(ctx)
 	if older > 0 {
 		fmt.Fprintf(out, "an older release has %d connections to the database: upgrade or stop its nodes and commands\n", older)

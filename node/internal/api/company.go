@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -34,6 +35,8 @@ type wireCompany struct {
 	wireOvertimeRequests
 
 	Costs bool `json:"costs,omitzero"` // the company has rates, and the caller may see costs
+
+	Features []upgrade.Feature `json:"features,omitempty"` // the pages offer a feature of upgrade.Table only if it is listed
 
 	Workplace *attendance.Workplace `json:"workplace,omitzero"`
 }
@@ -92,6 +95,7 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 			OpenOnHolidays: settings.OpenOnHolidays, DeductLunch: settings.DeductLunch,
 			UsualLunch: settings.UsualLunch, RatesByCalendar: settings.RatesByCalendar,
 			StandardDay: settings.StandardDayMinutes, LongestSession: settings.LongestSessionMinutes,
+			Features:     a.store.Deployed().Features(),
 			Workplace:    outline(settings.Workplace),
 			OutsideShift: slices.ContainsFunc(co.Settings, func(s attendance.Settings) bool { return s.OutsideShift != nil }),
 

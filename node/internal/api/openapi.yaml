@@ -548,6 +548,32 @@ paths:
               schema: {$ref: "#/components/schemas/CompanyStates"}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/company/upgrades:
+    get:
+      operationId: readUpgradeNotices
+      tags: [Company]
+      summary: What upgrades have changed in how the company's pay is calculated
+      description: For owners and operators. The list is empty for a company that the current release has created.
+      responses:
+        "200":
+          description: The notices, the oldest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [notices]
+                properties:
+                  notices:
+                    type: array
+                    items:
+                      type: object
+                      required: [correction, from, made_at]
+                      properties:
+                        correction: {type: string, description: "The name of the one-time correction, such as `rules_6`. Expect new names."}
+                        from: {type: string, format: date, description: The first work date that it applies to. Earlier hours stay as they are.}
+                        made_at: {type: string, format: date-time}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/company/closing-request:
     put:
       operationId: askToCloseCompany
@@ -4936,6 +4962,12 @@ components:
         longest_session_minutes: {type: integer}
         outside_shift: {type: boolean, description: Some version of the settings lets time outside the shift wait for approval.}
         costs: {type: boolean, description: "The company has wage rates, and the caller may see `/v1/costs`."}
+        features:
+          type: array
+          items: {type: string}
+          description: >-
+            The features that this release has added and that wait for the deployment's version, as far as they are available now.
+            While an upgrade is not final, it is absent, and a request that needs one of them gets 503 `upgrading`.
         overtime_requests: {type: boolean, description: "As in today's setting `outside_shift`."}
         only_requested: {type: boolean, description: "As in today's setting `outside_shift`."}
         overtime_bank: {$ref: "#/components/schemas/OvertimeBank"}
@@ -8753,6 +8785,7 @@ components:
             - degraded
             - suspended
             - unknown_field
+            - upgrading
             - unavailable
         final:
           type: boolean
@@ -8889,7 +8922,8 @@ components:
       description: |
         `overloaded`: nothing was written. `unavailable`: the punch may be committed or not. `suspended`: an operator has
         stopped the company for a while. `degraded`: a read that is not served at the present level. `unknown_field`:
-        `field` is not known to the release of this node, and nothing was written. Keep the punch, also after many such
+        `field` is not known to the release of this node, and nothing was written. `upgrading`: the request needs a feature
+        that waits until an upgrade is final, and nothing was written; no punch gets this answer. Keep the punch, also after many such
         answers. Not final: send the same id again after `Retry-After`.
       headers:
         Punchclock-Node: {$ref: "#/components/headers/Node"}

@@ -58,12 +58,12 @@ type wirePeople struct {
 
 // post applies a person's posting to p. It sets the site's time zone unless the person has her own, and lists her jobs if
 // choose is set and she has more than one.
-func (w *wirePeople) post(p *wirePerson, posting attendance.Posting, workplace *attendance.Workplace, choose bool) {
+func (w *wirePeople) post(p *wirePerson, posting attendance.Posting, workplace *attendance.Workplace) {
 	if site := workplace.Site(posting.Site); site != nil {
 		p.Zone = cmp.Or(p.Zone, site.Zone)
 	}
 	jobs := slices.DeleteFunc(posting.Jobs, func(id string) bool { return workplace.Job(id) == nil || workplace.Job(id).Retired })
-	if !choose || len(jobs) < 2 {
+	if len(jobs) < 2 {
 		return
 	}
 	p.Jobs = jobs
@@ -126,8 +126,6 @@ func (a *API) people(c *call) (reply, error) {
 		body.SiteZone = cmp.Or(site.Zone, settings.Zone)
 		today = board.Today(c.at, settings, co.locationOf(body.SiteZone, today))
 	}
-	// As the API document says, jobs are offered only after the upgrade is finalized.
-	finalized := a.store.Finalized()
 	for i := range body.People {
 		p := &list[i]
 		posting := attendance.PostingOn(facts.Postings[p.Employee], today)
@@ -135,7 +133,7 @@ func (a *API) people(c *call) (reply, error) {
 			Employee: p.Employee, Name: p.Name, Zone: facts.Zones[p.Employee], Badges: p.Badges, PIN: p.PIN, CodeKeys: codeKeys(p.CodeSecret, c.at),
 			OtherSite: site != nil && posting.Site != "" && posting.Site != site.ID,
 		}
-		body.post(&body.People[i], posting, settings.Workplace, finalized)
+		body.post(&body.People[i], posting, settings.Workplace)
 	}
 	if len(list) > limit {
 		body.Next = nextAfter(list[limit-1].Employee)

@@ -35,6 +35,7 @@ var refusals = map[punch.Code]struct {
 	punch.Degraded:         {http.StatusServiceUnavailable, "The service takes punches only"},
 	punch.Suspended:        {http.StatusServiceUnavailable, "The company is suspended"},
 	punch.UnknownField:     {http.StatusServiceUnavailable, "This node does not know a field"},
+	punch.Upgrading:        {http.StatusServiceUnavailable, "The upgrade is not final yet"},
 	punch.Unavailable:      {http.StatusServiceUnavailable, "The service is unavailable"},
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/overload/admission"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // handler answers a request, or returns its refusal.
@@ -94,6 +95,9 @@ func (a *API) complete(rt *route) {
 	rt.action = auth.Action(action)
 	rt.anonymous = listed && action == rights.NoToken
 	rt.asks = actionOfRoute(rt)
+	if feature := upgrade.FeatureOfRoute(rt.pattern); feature != "" {
+		rt.answer = a.waitingFor(feature, rt.answer)
+	}
 	rt.deadline = cmp.Or(rt.deadline, appDeadline)
 	rt.class, rt.gated = classes[rt.priority]
 	if !rt.gated {
@@ -105,6 +109,16 @@ func (a *API) complete(rt *route) {
 	case limitOnly:
 		rt.answer = limitReads(rt.limits, rt.answer)
 	case noSteps:
+	}
+}
+
+// waitingFor wraps the handler of a route that the previous release lacks, and refuses it until the deployment allows its feature.
+func (a *API) waitingFor(feature upgrade.Feature, answer handler) handler {
+	return func(c *call) (reply, error) {
+		if err := a.store.Deployed().Check(feature); err != nil {
+			return reply{}, err
+		}
+		return answer(c)
 	}
 }
 

@@ -73,6 +73,7 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/company", answer: a.getCompany, limits: ofRecord, travel: replica},
 		{pattern: "PUT /v1/company", answer: a.putCompany, limits: ofDocument},
 		{pattern: "GET /v1/company/states", answer: a.companyStates, limits: ofPage},
+		{pattern: "GET /v1/company/upgrades", answer: a.upgradeNotices, limits: ofRecord, travel: replica},
 		{pattern: "PUT /v1/company/closing-request", answer: a.askToClose, limits: ofRecord},
 		{
 			pattern: "GET /v1/company/export", answer: a.exportCompany, limits: ofPage.with(exportQuota),

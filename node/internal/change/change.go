@@ -46,7 +46,7 @@ var _ = []Change{
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
-	TimeDecision{}, ImportParts{}, Rates{}, WageOptions{},
+	TimeDecision{}, ImportParts{}, Rates{}, WageOptions{}, Upgrade{},
 }
 
 // Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
@@ -117,7 +117,7 @@ func actionOf(c Change) auth.Action {
 		return rights.Export
 	case Rates, ImportedRates, WageOptions:
 		return rights.ManageWages
-	case CompanyZone:
+	case CompanyZone, Upgrade:
 		return rights.Administer
 	}
 	return rights.WriteRoster

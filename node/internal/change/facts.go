@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/timesheet/inbox"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/wages"
 )
 
@@ -102,12 +103,12 @@ type Needs struct {
 type Facts struct {
 	Records
 
-	Now         time.Time // read from the database's clock, so that changes through different nodes stay in order
-	Unfinalized bool      // true while nodes of the previous release may still run
+	Now time.Time // read from the database's clock, so that changes through different nodes stay in order
 
 	// The company and its rules.
 
 	Defaults   attendance.Settings // apply while the company has stored no Settings
+	Upgrades   upgrade.Record      // loaded with the settings
 	Profile    settings.Profile
 	Layouts    payroll.Layouts
 	Company    CompanyFacts
@@ -289,7 +290,10 @@ func (f *Facts) settingsOn(date attendance.Date) *attendance.Settings {
 }
 
 func (f *Facts) ruleSet() attendance.RuleSet {
-	return attendance.RuleSet{Settings: f.versions(), Schedules: inOrder(f.Schedules, DayKey.compare), Holidays: inOrder(f.Holidays, DayKey.compare)}
+	return attendance.RuleSet{
+		Settings: f.versions(), Schedules: inOrder(f.Schedules, DayKey.compare), Holidays: inOrder(f.Holidays, DayKey.compare),
+		Upgrades: f.Upgrades.Rules,
+	}
 }
 
 // timeline returns an employee's loaded timeline with its range set to the given dates.

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/rota"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/wages"
 )
 
@@ -27,6 +28,7 @@ type Plan struct {
 	Schedules []Delta[DayKey, attendance.Schedule]
 	Holidays  []Delta[DayKey, attendance.Holiday]
 	Documents []Delta[DocumentKey, jsontext.Value] // includes the documents of employees
+	Upgrades  *upgrade.Record                      // the company's new record, set by an Upgrade
 
 	// Changed people, badges and roles.
 

@@ -170,13 +170,6 @@ func (d *decision) checkWorkplace(s *attendance.Settings) error {
 	if s.Workplace == nil {
 		return nil
 	}
-	for i := range s.Workplace.Sites {
-		site := &s.Workplace.Sites[i]
-		if site.ClockIn == attendance.NearSite && d.stored.Unfinalized {
-			return refuse(punch.Conflict, "clock_in", "%s cannot require people to be near the site yet, because phones send no position "+
-				"until an operator has run `punchclock upgrade finalize`", site.ID)
-		}
-	}
 	// An encoding error can be ignored here, because the store reports it when it writes the settings.
 	if text, _ := json.Marshal(s); len(text) > attendance.MaxRulesText {
 		return refuse(punch.TooLarge, "workplace", "the settings may have %d bytes with all sites and jobs, and would have %d",

@@ -10,20 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
-	"github.com/punchclock/punchclock/node/punch"
 )
-
-func TestNearNeedsAFinalizedUpgrade(t *testing.T) {
-	site := attendance.Site{ID: "soho", Name: "Soho", ClockIn: attendance.NearSite, Area: &attendance.Area{RadiusMeters: 100}}
-	for _, unfinalized := range []bool{false, true} {
-		f := shop()
-		f.Unfinalized = unfinalized
-		_, err := Decide(operator, f, Company{Workplace: &attendance.Workplace{Sites: []attendance.Site{site}}})
-		if (err != nil) != unfinalized || (unfinalized && punch.CodeOf(err) != punch.Conflict) {
-			t.Errorf("unfinalized is %t: got %v", unfinalized, err)
-		}
-	}
-}
 
 func TestASiteAddedAfterMidnightBelongsToTheWorkDate(t *testing.T) {
 	f := shop()

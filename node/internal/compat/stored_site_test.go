@@ -104,7 +104,7 @@ type site struct {
 	tokens  map[string]string // of links, by role
 	manager string            // a token
 	owner   string            // the token of Frida's session, once storePasskeys has run
-	// finalized is whether the database must be finalized by now.
+	// finalized is whether a release before today has finalized the database.
 	finalized bool
 	seals     seals
 	// readings are the ways to look at what has been stored so far, and uses are the ways to work with it.
@@ -180,13 +180,18 @@ func (s *site) migrate(binary string) {
 // remember takes the readings with which compare compares.
 func (s *site) remember() {
 	s.Helper()
+	s.awaitFolds()
+	for i, r := range s.readings {
+		s.readings[i].old = r.read()
+	}
+}
+
+func (s *site) awaitFolds() {
+	s.Helper()
 	if s.has("attendance") {
 		// Days and totals say whether folds are pending, which would differ in the next reading.
 		export := "/v1/export/days?format=csv&from=" + date(closedDay) + "&to=" + date(sealedDay)
 		s.await("the pending folds", func() bool { return strings.Contains(s.call(s.manager, "GET", export, ""), "folds_pending=false") })
-	}
-	for i, r := range s.readings {
-		s.readings[i].old = r.read()
 	}
 }
 

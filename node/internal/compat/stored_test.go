@@ -116,21 +116,9 @@ func (s *site) openWith(today string) {
 		s.wantStoredForm()
 	}
 
-	s.migrate(today)
-	if !s.has(compactRows) {
-		s.exits(1, "upgrade", "finalize", s.database()) // The release's node still runs, and could not read the new rows.
-	}
-	s.replaceNode(today)
+	s.upgradeToToday(today)
 	s.compare()
-	s.wantStoredForm()
-
-	if !s.finalized {
-		if s.has("seals") {
-			// Operators may wait for weeks before they finalize, and seals must go on meanwhile. The amendment changes
-			// some readings, which have just been compared with the release's.
-			s.amendSeal()
-			s.remember()
-		}
+	if s.release == filepath.Base(lastRelease(s.T)) {
 		s.finalize()
 		s.compare()
 	}
@@ -138,7 +126,7 @@ func (s *site) openWith(today string) {
 	for _, use := range s.uses {
 		use()
 	}
-	s.awaitCompactRows()
+	s.wantFormsOfNewRows()
 	s.Logf("compared %d readings", len(s.readings))
 }
 

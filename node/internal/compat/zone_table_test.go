@@ -37,8 +37,7 @@ func TestAClosedRunInVancouverSurvivesTheNewTable(t *testing.T) {
 	c.wantWorked("ana", day, 8*time.Hour)
 	c.call(c.token, "PUT", "/v1/periods/december", `{"from":"2026-12-01","to":"2026-12-31","closed":true,"accept_incomplete":true}`)
 
-	s.binary = today
-	s.upgrade(today)
+	s.upgradeToToday(today)
 	rebuild := func() { s.run("attendance", "rebuild", "dock", "--from=2026-12-13", "--to=2026-12-15", s.database()) }
 	owes := func() bool {
 		return c.holds(`SELECT 1 FROM adjustments WHERE company_id = $1 HAVING sum((document::jsonb->'totals'->>'worked_seconds')::int) <> 0`)

@@ -43,7 +43,7 @@ type Node struct {
 
 	Fold bool `help:"Calculate days from the punches that this node records, and check its companies for stale days in the background. --fold=false is for measurements, and leaves that work to the background checks of other nodes." default:"true"`
 
-	RollbackWindow time.Duration `help:"How long after the last node of another release has stopped a new fold version leaves closed periods alone. Its differences there become adjustments, which a rollback does not take back. Give all nodes the same value." default:"168h"`
+	RollbackWindow time.Duration `help:"How long after an upgrade you can still roll back. The deployment's version rises once new nodes have seen every region in use, and no older node, for this long without a gap. Give all nodes the same value." default:"72h"`
 
 	PunchTimeout time.Duration `help:"Time limit for one punch. Then its device is told to retry. The default is about as long as a person waits at a gate. It outlasts the failover of a region on CockroachDB (2 to 7 s), but not that of replicated PostgreSQL (about 30 s), during which devices retry." default:"15s"`
 

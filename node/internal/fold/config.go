@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/internal/overload"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -34,9 +35,6 @@ type Config struct {
 	// PollEvery is how often the database is polled for days that the passing of time changes, and for changes of
 	// rosters.
 	PollEvery time.Duration
-	// RollbackWindow is how long the days of closed periods wait for a new fold version, after the last node of another
-	// release has stopped.
-	RollbackWindow time.Duration
 }
 
 // DefaultConfig returns the bounds for a node.
@@ -64,8 +62,6 @@ func DefaultConfig(node string, home region.Name) Config {
 		// An employee becomes absent when the grace period ends, and a board may show that this much later. The days of a
 		// node that died with its queue are correct within a minute.
 		PollEvery: 5 * time.Second,
-		// A week shows the new release every weekday's rush and one weekend.
-		RollbackWindow: 7 * 24 * time.Hour,
 	}
 }
 
@@ -85,9 +81,6 @@ func (c Config) Validate() error {
 			return fmt.Errorf("timesheet: %s must be more than 0, is %d", bound.field, bound.value)
 		}
 	}
-	if c.RollbackWindow < 0 {
-		return fmt.Errorf("timesheet: RollbackWindow must not be negative, is %s", c.RollbackWindow)
-	}
 	if c.Share <= 0 || c.Share > 1 {
 		return fmt.Errorf("timesheet: Share must be more than 0 and at most 1, is %g", c.Share)
 	}
@@ -101,8 +94,9 @@ type Deps struct {
 	Present SettleStore
 	// View is the gossip view: it decides which companies this node sweeps.
 	View func() *region.View
-	// Mixed reports whether a node of another release runs in any region. With nil, none does.
-	Mixed func() bool
+	// Deployed returns the deployment's version. Until it is raised, the days of closed periods keep an older fold version. With
+	// nil, they do not wait.
+	Deployed func() upgrade.Version
 	// Homes lists the regions of the database.
 	Homes func() []region.Name
 	// Level returns the degradation level for folding. It is region.PunchesOnly while the node's clock is wrong.

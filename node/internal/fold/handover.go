@@ -67,7 +67,7 @@ func (s *sweeper) inherit(c *sweep, stored Sweep, now time.Time) {
 	}
 	// Every stored day has taken a sequence number, and the first one is 1.
 	if !stored.Refold.Current() && stored.NextSeq <= 1 {
-		stored.Refold = refold.Empty(now)
+		stored.Refold = refold.Empty()
 	}
 	c.saved = &stored
 	c.refolding = false

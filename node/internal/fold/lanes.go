@@ -317,7 +317,7 @@ func (s *sweeper) prepare(now time.Time) seeSheet {
 	return func(sheet *Sheet, rules storedrules.Compiled) {
 		s.wakeAtMidnight(now)(sheet, rules)
 		if c := s.companies[sheet.Company]; c != nil && c.saved != nil {
-			sheet.closedToo = s.pastRollback(c, now)
+			sheet.closedToo = s.pastRollback(c)
 			sheet.position = &c.saved.Refold
 		}
 	}

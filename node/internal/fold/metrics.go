@@ -51,7 +51,7 @@ func (m *instruments) observe(meter tracing.Meter, f *Folder) {
 	refoldCompanies := meter.Int64ObservableGauge("punchclock.refold.companies", "{company}",
 		"Companies of this node with days that a new fold version has not reached yet.")
 	refoldDates := meter.Int64ObservableGauge("punchclock.refold.dates", "{date}",
-		"Dates that await a refold. The state is waiting for dates of closed periods until --rollback-window has passed, and otherwise open.")
+		"Dates that await a refold. The state is waiting for dates of closed periods until the deployment's version has risen, and otherwise open.")
 	m.stop = meter.Observe(func(_ context.Context, o metric.Observer) {
 		entries, oldest := f.waiting()
 		o.ObserveInt64(length, int64(entries))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -55,9 +56,10 @@ func (w *world) start() {
 	view := region.NewView("a", []region.Member{{Node: "a", Region: "eu-west", State: region.Ready}})
 	cfg := DefaultConfig("a", "eu-west")
 	cfg.OldEvery = time.Minute // a test has no day for it
-	cfg.RollbackWindow = time.Hour
+	raised := time.Now().Add(time.Hour)
 	f, err := New(cfg, Deps{
-		Store: w.m, Present: w.m, View: func() *region.View { return view }, Homes: func() []region.Name { return nil },
+		Deployed: func() upgrade.Version { return versionRaisedAt(raised) },
+		Store:    w.m, Present: w.m, View: func() *region.View { return view }, Homes: func() []region.Name { return nil },
 		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(),
 		Clock: func() time.Time { return w.now },

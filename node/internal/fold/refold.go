@@ -23,36 +23,21 @@ const refoldPage = 16
 // and goes to the back of the lane when the pass has ended. So recent dates come first in all companies.
 type refolds struct {
 	lane
-	unbegun []string  // companies that have no position yet
-	mixed   time.Time // until when another release counts as running
+	unbegun []string // companies that have no position yet
 }
 
 // stillRefolds reports whether a pass of the refold may go on. After a change of owner the company's document is read again,
 // and may have another position, about which the folds so far prove nothing.
 func (p *pass) stillRefolds() bool { return p.owned && p.saved == p.document }
 
-// watchReleases keeps the time until which another release counts as running ahead of the clock while one does. It is
-// renewed in long steps, because each renewal is stored for every company that is not finished. A restart therefore cannot
-// shorten the time for a rollback.
-func (s *sweeper) watchReleases(now time.Time) {
-	cfg := &s.w.f.cfg
-	if mixed := s.w.f.deps.Mixed; mixed != nil && mixed() && now.Add(2*cfg.PollEvery).After(s.refolds.mixed) {
-		s.refolds.mixed = now.Add(min(time.Hour, max(cfg.RollbackWindow, 12*cfg.PollEvery)))
-	}
-}
-
 // pastRollback reports whether a company's closed days may get the new fold version.
-func (s *sweeper) pastRollback(c *sweep, now time.Time) bool {
-	if !c.saved.Refold.Current() {
-		return false
-	}
-	since := now.Add(-s.w.f.cfg.RollbackWindow)
-	return !since.Before(c.saved.Refold.Mixed) && !since.Before(s.refolds.mixed)
+func (s *sweeper) pastRollback(c *sweep) bool {
+	deployed := s.w.f.deps.Deployed
+	return c.saved.Refold.Current() && (deployed == nil || deployed().Raised())
 }
 
 // scheduleRefolds gives a pass to each company that has dates left and no pass, and counts what is left.
 func (s *sweeper) scheduleRefolds(now time.Time) {
-	s.watchReleases(now)
 	s.refolds.unbegun = nil
 	var left refold.Progress
 	for _, name := range s.all {
@@ -61,14 +46,10 @@ func (s *sweeper) scheduleRefolds(now time.Time) {
 			continue
 		}
 		position := &c.saved.Refold
-		if position.Current() && s.refolds.mixed.After(position.Mixed) {
-			position.Mixed = s.refolds.mixed
-			s.unsaved[name] = true
-		}
 		switch {
 		case !s.mayFold(name, now) || c.refolding:
 		case position.Current():
-			s.queueRefold(c, now)
+			s.queueRefold(c)
 		default:
 			s.refolds.unbegun = append(s.refolds.unbegun, name)
 		}
@@ -78,9 +59,9 @@ func (s *sweeper) scheduleRefolds(now time.Time) {
 }
 
 // queueRefold gives a company the pass over its next dates, if any can be folded now.
-func (s *sweeper) queueRefold(c *sweep, now time.Time) {
+func (s *sweeper) queueRefold(c *sweep) {
 	position := &c.saved.Refold
-	if len(position.Waiting) > 0 && s.pastRollback(c, now) {
+	if len(position.Waiting) > 0 && s.pastRollback(c) {
 		position.Resume()
 	}
 	dates, found := position.Next()
@@ -126,9 +107,9 @@ func (s *sweeper) beginRefolds(ctx context.Context, now time.Time) error {
 			s.fail(ctx, name, err, now)
 			return nil
 		}
-		c.saved.Refold = refold.Empty(now)
+		c.saved.Refold = refold.Empty()
 		if found && first <= last {
-			c.saved.Refold = refold.Begin(c.saved.NextSeq, checked.Dates{From: first, To: last}, now)
+			c.saved.Refold = refold.Begin(c.saved.NextSeq, checked.Dates{From: first, To: last})
 		}
 		postponeClosed(&c.saved.Refold, periods[name])
 		s.unsaved[name] = true
@@ -172,7 +153,7 @@ var errNoOutcome = errors.New("the company is moving, or its days could not be d
 func (s *sweeper) refoldEach(ctx context.Context, page []touch, taken map[*pass]int, now time.Time) {
 	failed := make(map[string]error)
 	apart(ctx, page, func(part []touch) error {
-		outcomes, err := s.w.foldAnd(ctx, part, s.prepareRefold(now))
+		outcomes, err := s.w.foldAnd(ctx, part, s.prepareRefold)
 		for own := range chunkByCompany(part) {
 			if err == nil && !hasOutcome(outcomes, own[0].company) {
 				failed[own[0].company] = errNoOutcome
@@ -195,21 +176,19 @@ func (s *sweeper) refoldEach(ctx context.Context, page []touch, taken map[*pass]
 		position.Finish(dates)
 		s.unsaved[p.company] = true
 		s.refolds.drop(p)
-		s.queueRefold(p.sweep, now)
+		s.queueRefold(p.sweep)
 	}
 }
 
-// prepareRefold returns the function that sees each sheet of a refold. A period may have been closed since the refold began.
+// prepareRefold sees each sheet of a refold. A period may have been closed since the refold began.
 // The sheet was read under the company's lock, so the position never passes a date that the fold holds back.
-func (s *sweeper) prepareRefold(now time.Time) func(*Sheet, storedrules.Compiled) {
-	return func(sheet *Sheet, _ storedrules.Compiled) {
-		c := s.companies[sheet.Company]
-		s.keepToState(sheet)
-		sheet.refold = true
-		sheet.closedToo = s.pastRollback(c, now)
-		if !sheet.closedToo {
-			postponeClosed(&c.saved.Refold, sheet.Periods)
-		}
+func (s *sweeper) prepareRefold(sheet *Sheet, _ storedrules.Compiled) {
+	c := s.companies[sheet.Company]
+	s.keepToState(sheet)
+	sheet.refold = true
+	sheet.closedToo = s.pastRollback(c)
+	if !sheet.closedToo {
+		postponeClosed(&c.saved.Refold, sheet.Periods)
 	}
 }
 

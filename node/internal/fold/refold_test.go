@@ -24,6 +24,7 @@ type upgraded struct {
 	first   attendance.Date
 	closed  payperiod.Period
 	rebuilt map[DayKey]Stored
+	window  time.Duration // from a node's start until the deployment's version rises
 }
 
 func miscounted(d attendance.Date) bool { return d%5 == 0 }
@@ -32,7 +33,7 @@ func newUpgraded(t *testing.T, people int, dates attendance.Date, prepare ...fun
 	time.Sleep(400*24*time.Hour + 9*time.Hour)
 	name := ownedBy("a")
 	m := newModel(name)
-	u := &upgraded{modelCompany: m.companies[name], t: t, m: m, name: name, first: dateNow() - dates}
+	u := &upgraded{modelCompany: m.companies[name], t: t, m: m, name: name, first: dateNow() - dates, window: 3 * time.Hour}
 	for _, do := range prepare {
 		do(m, name)
 	}
@@ -85,22 +86,18 @@ func (u *upgraded) want(when string, open, adjusted int) {
 }
 
 func (u *upgraded) start(change func(*Config)) *node {
-	n := startNode(u.t, u.m, func(c *Config) {
-		c.RollbackWindow = 3 * time.Hour
-		if change != nil {
-			change(c)
-		}
-	})
+	n := startNode(u.t, u.m, change)
+	n.raiseIn(u.window)
 	n.Start()
 	return n
 }
 
-func TestOpenDaysAreRefoldedAtOnceAndClosedOnesAfterTheRollbackWindow(t *testing.T) {
+func TestOpenDaysAreRefoldedAtOnceAndClosedOnesAfterTheRaise(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		u := newUpgraded(t, 2, 100)
 		before := len(u.changes)
 		n := u.start(func(c *Config) { c.OldEvery = time.Hour }) // the audit must not adjust them either
-		n.set(func() { n.mixed = true })
+		n.raiseIn(24 * time.Hour)
 		time.Sleep(time.Minute)
 		u.want("a minute after the start", 0, 0)
 		if left := n.refoldLeft(); left.Companies != 1 || left.Open != 0 || left.Waiting != 30 {
@@ -112,15 +109,14 @@ func TestOpenDaysAreRefoldedAtOnceAndClosedOnesAfterTheRollbackWindow(t *testing
 		}
 
 		time.Sleep(5 * time.Hour)
-		u.want("beside a node of another release", 0, 0)
+		u.want("before the raise", 0, 0)
 		n.close()
 
-		// The next node has never seen the other release, and must count from the stored time.
 		n = u.start(nil)
 		defer n.close()
 		time.Sleep(3*time.Hour - time.Minute)
 		u.want("within the time for a rollback", 0, 0)
-		time.Sleep(time.Hour + 2*time.Minute)
+		time.Sleep(3 * time.Minute)
 		u.want("after the time for a rollback", 0, 2*30/5)
 		if left := n.refoldLeft(); left.Companies+left.Waiting != 0 || !u.swept.Refold.Finished() {
 			t.Errorf("the metrics have %+v and the position is %+v, want nothing left", left, u.swept.Refold)
@@ -131,7 +127,8 @@ func TestOpenDaysAreRefoldedAtOnceAndClosedOnesAfterTheRollbackWindow(t *testing
 func TestTheRefoldWritesNoUnchangedDayAndNobodyFoldsItAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		u := newUpgraded(t, 2, 100)
-		n := u.start(func(c *Config) { c.RollbackWindow, c.OldEvery = 0, time.Hour })
+		u.window = 0
+		n := u.start(func(c *Config) { c.OldEvery = time.Hour })
 		defer n.close()
 		time.Sleep(2 * time.Hour)
 		u.want("after the refold", 0, 2*30/5)
@@ -168,10 +165,10 @@ func TestARefoldSurvivesThreeRestartsAndFailures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		u := newUpgraded(t, refoldPage+1, 150)
 		u.m.took = 2 * time.Second
-		atOnce := func(c *Config) { c.RollbackWindow = 0 }
+		u.window = 0
 		left := []int{len(u.days)}
 		for range 3 {
-			n := u.start(atOnce)
+			n := u.start(nil)
 			deadline := time.Now().Add(5 * time.Minute)
 			for open, _ := u.behind(); time.Now().Before(deadline) && (open > left[len(left)-1]-refoldPage*5 || !u.saved()); open, _ = u.behind() {
 				time.Sleep(time.Second)
@@ -188,7 +185,7 @@ func TestARefoldSurvivesThreeRestartsAndFailures(t *testing.T) {
 		}
 
 		u.m.failWith(errors.New("connection refused"))
-		defer u.start(atOnce).close()
+		defer u.start(nil).close()
 		time.Sleep(time.Minute)
 		u.m.failWith(nil)
 		time.Sleep(10 * time.Minute)
@@ -332,11 +329,12 @@ func TestAPeriodThatTheOlderReleaseClosesLaterIsFoldedAgain(t *testing.T) {
 func TestAClosedDayThatTheRefoldHasPassedNeverWaitsAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		u := newUpgraded(t, 1, 100)
-		n := u.start(func(c *Config) { c.RollbackWindow = time.Minute })
+		u.window = time.Minute
+		n := u.start(nil)
 		defer n.close()
 		time.Sleep(10 * time.Minute)
 		u.want("after the refold", 0, 6)
-		n.set(func() { n.mixed = true })
+		n.raiseIn(24 * time.Hour)
 		time.Sleep(time.Minute)
 
 		// The day is outdated by another date of its week, whose new digest an earlier transaction has stored.

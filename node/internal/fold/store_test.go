@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -376,7 +377,7 @@ type node struct {
 	level   uint8
 	ahead   time.Duration // of the clock
 	busy    float64
-	mixed   bool
+	raised  time.Time // when the deployment's version rises
 	mu      sync.Mutex
 }
 
@@ -386,11 +387,21 @@ func (n *node) set(change func()) {
 	change()
 }
 
+func (n *node) raiseIn(d time.Duration) { n.set(func() { n.raised = time.Now().Add(d) }) }
+
+func versionRaisedAt(raised time.Time) upgrade.Version {
+	if time.Now().Before(raised) {
+		return upgrade.Previous
+	}
+	return upgrade.Newest
+}
+
 func startNode(t *testing.T, m SettleStore, change func(*Config)) *node {
 	t.Helper()
 	n := &node{members: []region.Member{
 		{Node: "a", Region: "eu-west", State: region.Ready}, {Node: "b", Region: "eu-west", State: region.Ready},
 	}}
+	n.raiseIn(7 * 24 * time.Hour)
 	view := region.NewView("a", n.members)
 	cfg := DefaultConfig("a", "eu-west")
 	if change != nil {
@@ -406,10 +417,10 @@ func startNode(t *testing.T, m SettleStore, change func(*Config)) *node {
 			}
 			return view
 		},
-		Level: func() uint8 { n.mu.Lock(); defer n.mu.Unlock(); return n.level },
-		Mixed: func() bool { n.mu.Lock(); defer n.mu.Unlock(); return n.mixed },
-		Busy:  func(region.Name) float64 { n.mu.Lock(); defer n.mu.Unlock(); return n.busy },
-		Log:   slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(),
+		Level:    func() uint8 { n.mu.Lock(); defer n.mu.Unlock(); return n.level },
+		Deployed: func() upgrade.Version { n.mu.Lock(); defer n.mu.Unlock(); return versionRaisedAt(n.raised) },
+		Busy:     func(region.Name) float64 { n.mu.Lock(); defer n.mu.Unlock(); return n.busy },
+		Log:      slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(),
 		Clock: func() time.Time { n.mu.Lock(); defer n.mu.Unlock(); return time.Now().Add(n.ahead) },
 	})
 	if err != nil {

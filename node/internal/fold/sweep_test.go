@@ -280,7 +280,8 @@ func TestAnotherReleaseFoldsOldDaysAgain(t *testing.T) {
 			t.Errorf("this release has undone %d days of a newer one: %v", p.Days+p.Adjustments, err)
 		}
 		foldedBy(attendance.FoldVersion - 1)
-		n := startNode(t, m, func(c *Config) { c.OldEvery, c.RollbackWindow = time.Hour, time.Hour })
+		n := startNode(t, m, func(c *Config) { c.OldEvery = time.Hour })
+		n.raiseIn(time.Hour)
 		n.Start()
 		defer n.close()
 		time.Sleep(2 * time.Hour)

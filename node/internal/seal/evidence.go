@@ -260,6 +260,12 @@ func (v *Evidence) rulesOf(assignments []attendance.Assignment, from, to attenda
 			r.Holidays = append(r.Holidays, h)
 		}
 	}
+	// An upgrade from a later date changes none of these days, so the statement stays as it was sealed before that upgrade.
+	for _, u := range all.Upgrades {
+		if u.From <= to {
+			r.Upgrades = append(r.Upgrades, u)
+		}
+	}
 	for _, rule := range r.named() {
 		if at := v.RulesChanged[rule.name]; at.After(r.ChangedAt) {
 			r.ChangedAt = at.UTC()

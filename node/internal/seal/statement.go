@@ -79,11 +79,12 @@ type Rules struct {
 	Settings  []attendance.Settings `json:"settings"`
 	Schedules []attendance.Schedule `json:"schedules,omitempty"`
 	Holidays  []attendance.Holiday  `json:"holidays,omitempty"`
+	Upgrades  []attendance.Upgrade  `json:"upgrades,omitempty"`
 	ChangedAt time.Time             `json:"changed_at,omitzero"` // when the latest of them was saved
 }
 
 func (r *Rules) compile() (*attendance.Rules, error) {
-	return attendance.NewRules(attendance.RuleSet{Settings: r.Settings, Schedules: r.Schedules, Holidays: r.Holidays})
+	return attendance.NewRules(attendance.RuleSet{Settings: r.Settings, Schedules: r.Schedules, Holidays: r.Holidays, Upgrades: r.Upgrades})
 }
 
 // Day is a date with work, a target or an absence.

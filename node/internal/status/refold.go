@@ -2,14 +2,13 @@ package status
 
 import (
 	"context"
-	"time"
 
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 )
 
 // refold returns what is left of the refold in all regions, or nil if nothing is.
-func (r *Reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
+func (r *Reporter) refold(ctx context.Context, upgrade *adminapi.Upgrade) (*adminapi.Refold, error) {
 	left, err := r.refolds.get(r.Clock(), r.Tempo.Poll(scannedAge), func() (refold.Progress, error) {
 		return r.DB.RefoldProgress(ctx, r.Regions.All())
 	})
@@ -20,8 +19,8 @@ func (r *Reporter) refold(ctx context.Context) (*adminapi.Refold, error) {
 		return nil, nil //nolint:nilnil // a status without the member says that nothing is left
 	}
 	shown := &adminapi.Refold{Companies: left.Companies, NotBegun: left.NotBegun, OpenDates: left.Open, WaitingDates: left.Waiting}
-	if left.Waiting > 0 && !r.Mixed() {
-		shown.WaitsUntil = left.Mixed.Add(r.RollbackWindow).UTC().Truncate(time.Second)
+	if left.Waiting > 0 && upgrade != nil {
+		shown.WaitsUntil = upgrade.RisesAt
 	}
 	return shown, nil
 }

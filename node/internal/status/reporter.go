@@ -36,22 +36,21 @@ type Deps struct {
 	DB          *store.DB
 	Folder      *fold.Folder
 	Replication *ReplicationWatch
-	// RollbackWindow is the setting of that name, and Mixed reports whether a node of another release runs.
-	RollbackWindow time.Duration
-	Mixed          func() bool
-	Log            *slog.Logger
-	Clock          func() time.Time
-	Tempo          tempo.Tempo
+	Log         *slog.Logger
+	Clock       func() time.Time
+	Tempo       tempo.Tempo
 }
 
 // Reporter tells an operator what this node knows of the cluster. The operations listener opens before the parts in Deps
 // start, and refuses every operator until they have, so a node sets Deps after it has handed out the methods.
 type Reporter struct {
 	Deps
-	staffed  staffedRegions
-	refolds  cached[refold.Progress]
-	overview cached[state.Overview]
-	upkeep   atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
+	staffed     staffedRegions
+	refolds     cached[refold.Progress]
+	overview    cached[state.Overview]
+	uncorrected cached[int]
+	uses        cached[[]store.RegionUse]
+	upkeep      atomic.Pointer[adminapi.Upkeep] // nil on CockroachDB
 }
 
 // Status is the cluster as this node sees it, with what the database says of the companies.
@@ -69,7 +68,10 @@ func (r *Reporter) Status(ctx context.Context) adminapi.Status {
 		err = r.markUnused(ctx, s.Regions)
 	}
 	if err == nil {
-		s.Refold, err = r.refold(ctx)
+		s.Upgrade, err = r.upgrade(ctx)
+	}
+	if err == nil {
+		s.Refold, err = r.refold(ctx, s.Upgrade)
 	}
 	if err == nil {
 		var overview state.Overview
@@ -98,7 +100,7 @@ func (r *Reporter) markUnused(ctx context.Context, regions []adminapi.Region) er
 		return err
 	}
 	for i, one := range regions {
-		regions[i].Unused = neverStaffed(one) && !slices.ContainsFunc(uses, func(u store.RegionUse) bool { return u.Name == one.Name && u.Homes > 0 })
+		regions[i].Unused = neverStaffed(one) && !isHome(uses, one.Name)
 	}
 	return nil
 }

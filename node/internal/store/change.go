@@ -69,9 +69,6 @@ func (db *DB) permitChange(ctx context.Context, r *change.Request, c change.Chan
 // loads them and tries again. The caller must hold the company's lock.
 func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, needs *change.Needs, c change.Change) (*change.Plan, error) {
 	l := factLoader{db: db, v: v, Facts: change.NewFacts()}
-	if u := db.upgrade.Load(); u != nil {
-		l.Unfinalized = u.FinalizedAt.IsZero()
-	}
 	if err := l.load(ctx, needs); err != nil {
 		return nil, err
 	}
@@ -110,6 +107,11 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, plan *change.Plan) error {
 	if err := v.write(by, plan); err != nil {
 		return err
+	}
+	if plan.Upgrades != nil {
+		if err := putRecords(ctx, v.tx, v.deployed, plan.Upgrades, []string{v.home}, []string{v.company}); err != nil {
+			return err
+		}
 	}
 	if err := v.writeWages(plan); err != nil {
 		return err

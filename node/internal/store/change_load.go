@@ -119,7 +119,12 @@ func each[T any](q *pgx.QueuedQuery, scan pgx.RowToFunc[T], take func(*T)) *pgx.
 
 func (l *factLoader) queueRules(schedules, holidays bool) {
 	v := l.v
-	stored := each(v.queue(settingsSQL), v.scanSettings, func(s *attendance.Settings) { l.Settings[s.EffectiveFrom] = *s })
+	stored := v.readSettings(v.queue(settingsSQL), func(s *storedSettings) {
+		for i := range s.versions {
+			l.Settings[s.versions[i].EffectiveFrom] = s.versions[i]
+		}
+		l.Upgrades = s.record
+	})
 	v.orOfCompany(stored, func() bool { return len(l.Settings) == 0 }, `time_zone`, func(name string) { l.Defaults = attendance.DefaultSettings(name) })
 	l.queueCalendar(schedules, holidays)
 }

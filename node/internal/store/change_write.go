@@ -13,7 +13,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/fold/tally"
 	"github.com/punchclock/punchclock/node/internal/history"
@@ -29,9 +28,11 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 		err = cmp.Or(err, failed)
 		return cells{"document": string(text), "changed_by": by.Logged.Name}
 	}
-	rule := func(value any) cells {
+	rule := func(t *rosterTable, value any) cells {
 		r := document(value)
-		r["rules_version"] = int64(storedrules.CurrentVersion)
+		version, refused := v.deployed.RulesVersionOf(t.name, r["document"].(string))
+		err = cmp.Or(err, refused)
+		r["rules_version"] = version
 		return r
 	}
 	personal := func(k change.DayKey) []any { return []any{k.Employee, k.Date.Time(), k.Name} }
@@ -42,14 +43,14 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	v.save(badgesTable, p.Badges, func(k change.BadgeKey) []any { return []any{k.Badge, k.From} },
 		func(h *change.Holding) cells { return cells{"employee_id": h.Employee, "valid_to": orNull(h.To)} })
 	v.save(assignmentsTable, p.Assignments, personal, func(schedule *string) cells { return cells{"schedule": *schedule} })
-	v.save(shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(s) })
+	v.save(shiftsTable, p.Shifts, personal, func(s **attendance.Shift) cells { return rule(shiftsTable, s) })
 	v.save(absencesTable, p.Absences, personal, func(a *attendance.Absence) cells {
 		return cells{"kind": a.Kind, "part": string(a.Part), "minutes": orNull(int64(a.Minutes)), "standard": int64(a.Standard)}
 	})
 	v.save(calendarsTable, p.Holidays, named, func(h *attendance.Holiday) cells { return cells{"name": h.Name, "part": string(h.Part)} })
-	v.save(schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(s) })
+	v.save(schedulesTable, p.Schedules, named, func(s *attendance.Schedule) cells { return rule(schedulesTable, s) })
 	v.save(settingsTable, p.Settings, func(d attendance.Date) []any { return []any{d.Time()} },
-		func(s *attendance.Settings) cells { return rule(s) })
+		func(s *attendance.Settings) cells { return rule(settingsTable, s) })
 
 	var requests []cells
 	for _, c := range p.Leave {
@@ -62,8 +63,10 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 		requests = append(requests, r)
 	}
 	v.putLeave(requests)
-	v.writeDocuments(p)
-	if err != nil { // the function document could not encode a record
+	if err != nil { // the function document could not encode a record, or rule was refused
+		return err
+	}
+	if err := v.writeDocuments(p); err != nil {
 		return err
 	}
 
@@ -91,16 +94,20 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	return nil
 }
 
-func (v *companyView) writeDocuments(p *change.Plan) {
+func (v *companyView) writeDocuments(p *change.Plan) (err error) {
 	for _, c := range p.Documents {
 		name := c.Key.Name
 		text := string(*c.New)
 		if c.Key.Employee == "" {
-			v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.CurrentVersion)
+			err = v.queuePutDocument(name, text)
 		} else {
-			v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, c.Key.Employee, name, text, storedrules.CurrentVersion)
+			err = v.queuePutEmployeeText(c.Key.Employee, name, text)
+		}
+		if err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
 func personRow(p *change.StoredPerson) cells {

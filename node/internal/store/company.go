@@ -300,6 +300,9 @@ func createCompanies(ctx context.Context, by access.Actor, tx pgx.Tx, list []Com
 	if err != nil {
 		return err
 	}
+	if err := recordNewCompanies(ctx, tx, created); err != nil {
+		return err
+	}
 	if err := markNewCompanies(ctx, tx, created); err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 
 // copyCompany copies all rows of a company that has no fence in either database, and checks that the row counts match.
 func (db *DB) copyCompany(ctx context.Context, old *DB, c Company) (copied Adopted, err error) {
-	// Check again, because the old database's upgrade may have been finalized while the company was being closed.
+	// Check again, because the old deployment's version may have risen while the company was being closed.
 	if err := db.checkAdoptable(ctx, old); err != nil {
 		return copied, err
 	}

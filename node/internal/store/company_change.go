@@ -26,6 +26,8 @@ func (db *DB) withCompanyLock(ctx context.Context, l lane, company string, do fu
 		if err != nil {
 			return err
 		}
-		return do(ctx, homeView(tx, home, company), lock)
+		v := homeView(tx, home, company)
+		v.deployed = db.Deployed()
+		return do(ctx, v, lock)
 	})
 }

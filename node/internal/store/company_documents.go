@@ -8,7 +8,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
@@ -52,13 +51,26 @@ func (v *companyView) deleteDocument(ctx context.Context, name string) (bool, er
 	return n > 0, err
 }
 
+// queuePutDocument stores the JSON text of a document, without an audit entry. The caller must hold the company's lock.
+func (v *companyView) queuePutDocument(name, text string) error {
+	version, err := v.deployed.RulesVersionOf("company_documents/"+name, text)
+	if err == nil {
+		v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, name, text, version)
+	}
+	return err
+}
+
 // putDocument stores a document, with an audit entry if that changes it. The caller must hold the company's lock.
 func (v *companyView) putDocument(ctx context.Context, by access.Actor, name string, document any) error {
 	text, err := change.EncodeDocument(name, document)
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text, storedrules.CurrentVersion)
+	version, err := v.deployed.RulesVersionOf("company_documents/"+name, text)
+	if err != nil {
+		return err
+	}
+	tag, err := v.tx.Exec(ctx, putCompanyDocumentSQL, v.home, v.company, name, text, version)
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
 )
@@ -84,8 +83,7 @@ func (v *companyView) putLinks(links *inspection.Links) error {
 	if err != nil {
 		return err
 	}
-	v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, inspectionsDocument, text, storedrules.CurrentVersion)
-	return nil
+	return v.queuePutDocument(inspectionsDocument, text)
 }
 
 // Inspections returns the links of a company that work. If log is true it also returns the latest uses, the newest first.

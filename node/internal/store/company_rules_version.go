@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -20,7 +20,7 @@ import (
 const newerRule = "newer"
 
 func isNewer(row string) string {
-	return row + `.rules_version > ` + strconv.Itoa(storedrules.CurrentVersion)
+	return row + `.rules_version > ` + strconv.Itoa(upgrade.NewestRules)
 }
 
 func ruleText(row string) string {

@@ -75,8 +75,8 @@ func loadZoneFacts(ctx context.Context, v *companyView, zone string) (*change.Fa
 	facts := change.NewFacts()
 	facts.Now = time.Now().UTC()
 	facts.Company.Zone = zone
-	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM settings
-		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2)`, v.home, v.company).Scan(&facts.Company.HasSettings)
+	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM settings AS s
+		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND NOT `+isRecord+`)`, v.home, v.company).Scan(&facts.Company.HasSettings)
 	if err != nil {
 		return nil, err
 	}

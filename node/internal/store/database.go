@@ -128,7 +128,7 @@ type DB struct {
 	tablesKnown   atomic.Bool      // the database has no regional table that a move would leave behind
 	resendSince   atomic.Value     // a string, for ResendSince
 
-	upgrade atomic.Pointer[Upgrade] // as last read, for storedForms
+	upgrade atomic.Pointer[Upgrade] // as last read; nil until CheckSchema
 }
 
 // Open connects, detects the engine and prepares the pools. It tries until ctx is done, because a node may start before

@@ -12,13 +12,13 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -208,7 +208,7 @@ func (p Present) SaveNotes(ctx context.Context, home, company string, notes chec
 	ctx, cancel := p.cfg.Tempo.WithTimeout(fairshare.Impatient(ctx), notesPatience)
 	defer cancel()
 	return p.transaction(ctx, backgroundLane, func(ctx context.Context, tx pgx.Tx) error {
-		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), storedrules.CurrentVersion)
+		return execLater(ctx, tx, sql, home, company, notesDocument, string(document), upgrade.PreviousRules)
 	})
 }
 

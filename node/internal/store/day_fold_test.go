@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -337,9 +338,10 @@ func (s *testStore) folder(companies ...string) *fold.Folder {
 	cfg.RecentEvery, cfg.OldEvery, cfg.PollEvery, cfg.Share = 200*time.Millisecond, time.Second, 100*time.Millisecond, 1
 	f, err := fold.New(cfg, fold.Deps{
 		Store: onlyCompany{s.DB, companies}, Present: Present{s.DB},
-		View:  func() *region.View { return region.NewView("n", []region.Member{member}) },
-		Homes: func() []region.Name { return []region.Name{foldHome} },
-		Level: func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
+		View:     func() *region.View { return region.NewView("n", []region.Member{member}) },
+		Homes:    func() []region.Name { return []region.Name{foldHome} },
+		Deployed: func() upgrade.Version { return upgrade.Previous }, // so that closed periods wait
+		Level:    func() uint8 { return 0 }, Busy: func(region.Name) float64 { return 0 },
 		Log: slog.New(slog.DiscardHandler), Meter: metricnoop.NewMeterProvider(), Tracer: tracenoop.NewTracerProvider(), Clock: time.Now,
 	})
 	if err != nil {

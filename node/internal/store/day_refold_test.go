@@ -67,7 +67,7 @@ func TestThePositionVouchesForRowsThatTheRefoldHasLeftAlone(t *testing.T) {
 			t.Errorf("%d of the two unchanged rows were left alone", rows)
 		}
 		want("after the refold", attendance.FoldVersion)
-		if left, err := node.RefoldProgress(s.ctx, []region.Name{foldHome}); err != nil || left.Waiting < 7 || left.Mixed.IsZero() {
+		if left, err := node.RefoldProgress(s.ctx, []region.Name{foldHome}); err != nil || left.Waiting < 7 {
 			t.Errorf("the progress is %+v with the position %+v, want the closed week among the dates that wait: %v", left, position, err)
 		}
 

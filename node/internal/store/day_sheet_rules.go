@@ -59,9 +59,10 @@ func (db *DB) rulesVersionColumns() string {
 // ruleRows are the stored rules of a company. They are parsed after they have been read, so that one company's bad
 // document does not fail a statement that serves several companies.
 type ruleRows struct {
-	settings, schedules []string
-	holidays            []attendance.Holiday
-	zone                string // of the company's row, which applies while there are no settings
+	settings  []settingsRow
+	schedules []string
+	holidays  []attendance.Holiday
+	zone      string // of the company's row, which applies while there are no settings
 }
 
 // queueRuleRows adds the rules that a region stores to those of each company. All companies share one statement for each
@@ -76,7 +77,8 @@ func queueRuleRows(tx *dbconn.Tx, region string, rules map[string]*ruleRows) {
 			return nil
 		})
 	}
-	settings := read(ruleText("t")+` FROM settings AS t`, []any{&text}, func(r *ruleRows) { r.settings = append(r.settings, text) })
+	var row settingsRow
+	settings := read(settingsColumns+` FROM settings AS s`, []any{&row.IsRecord, &row.Text}, func(r *ruleRows) { r.settings = append(r.settings, row) })
 	read(ruleText("t")+` FROM schedules AS t`, []any{&text}, func(r *ruleRows) { r.schedules = append(r.schedules, text) })
 	var h attendance.Holiday
 	var date time.Time
@@ -85,7 +87,9 @@ func queueRuleRows(tx *dbconn.Tx, region string, rules map[string]*ruleRows) {
 		r.holidays = append(r.holidays, h)
 	})
 
-	unset := func(company string) bool { return len(rules[company].settings) == 0 }
+	unset := func(company string) bool {
+		return !slices.ContainsFunc(rules[company].settings, func(row settingsRow) bool { return !row.IsRecord })
+	}
 	askGlobal(tx, settings, func() bool { return slices.ContainsFunc(companies, unset) }, func() {
 		forEach(tx.Queue(`SELECT company_id, time_zone FROM companies WHERE company_id = ANY ($1)`, companies), []any{&company, &text}, func() error {
 			rules[company].zone = text
@@ -96,14 +100,13 @@ func queueRuleRows(tx *dbconn.Tx, region string, rules map[string]*ruleRows) {
 
 // parse returns the rules, each kind in the order of its table's key.
 func (r *ruleRows) parse(company string) (*attendance.RuleSet, error) {
-	set := &attendance.RuleSet{Holidays: slices.Clone(r.holidays)}
-	for _, document := range r.settings {
-		s, err := parseRule(document, "settings", company, attendance.ParseSettings)
-		if err != nil {
+	var stored storedSettings
+	for _, row := range r.settings {
+		if err := stored.add(row, company); err != nil {
 			return nil, err
 		}
-		set.Settings = append(set.Settings, s)
 	}
+	set := &attendance.RuleSet{Settings: stored.versions, Holidays: slices.Clone(r.holidays), Upgrades: stored.record.Rules}
 	if set.Settings == nil {
 		set.Settings = []attendance.Settings{attendance.DefaultSettings(r.zone)}
 	}
@@ -143,14 +146,21 @@ func (l *sheetLoader) queueRules(tx *dbconn.Tx) map[string]*ruleRows {
 }
 
 var (
-	settingsSQL  = `SELECT ` + ruleText("s") + ` FROM settings AS s WHERE HERE(s) ORDER BY s.effective_from`
+	settingsSQL  = `SELECT ` + settingsColumns + ` FROM settings AS s WHERE HERE(s) ORDER BY s.effective_from`
 	schedulesSQL = `SELECT ` + ruleText("s") + ` FROM schedules AS s WHERE HERE(s) ORDER BY s.schedule, s.effective_from`
 	holidaysSQL  = `SELECT c.calendar, c.date, c.name, c.part FROM calendars AS c WHERE HERE(c)`
 )
 
 // queueSettings reads the versions of the settings. A company without any has the default ones in its zone.
 func (v *companyView) queueSettings(list *[]attendance.Settings) {
-	stored := into(list, v.scanSettings, v.queue(settingsSQL))
+	v.queueSettingsAndUpgrades(list, new([]attendance.Upgrade))
+}
+
+func (v *companyView) queueSettingsAndUpgrades(list *[]attendance.Settings, upgrades *[]attendance.Upgrade) {
+	stored := v.readSettings(v.queue(settingsSQL), func(s *storedSettings) {
+		*list = s.versions
+		*upgrades = s.record.Rules
+	})
 	v.orOfCompany(stored, func() bool { return len(*list) == 0 }, `time_zone`, func(name string) {
 		*list = []attendance.Settings{attendance.DefaultSettings(name)}
 	})
@@ -159,7 +169,7 @@ func (v *companyView) queueSettings(list *[]attendance.Settings) {
 // queueRules returns the rules of a company, which are empty until the queue is flushed.
 func (v *companyView) queueRules() *attendance.RuleSet {
 	set := &attendance.RuleSet{}
-	v.queueSettings(&set.Settings)
+	v.queueSettingsAndUpgrades(&set.Settings, &set.Upgrades)
 	v.queueSchedules(&set.Schedules)
 	into(&set.Holidays, scanHoliday, v.queue(holidaysSQL))
 	return set
@@ -167,10 +177,6 @@ func (v *companyView) queueRules() *attendance.RuleSet {
 
 func (v *companyView) queueSchedules(list *[]attendance.Schedule) {
 	into(list, v.scanSchedule, v.queue(schedulesSQL))
-}
-
-func (v *companyView) scanSettings(row pgx.CollectableRow) (attendance.Settings, error) {
-	return scanRule(row, "settings", v.company, attendance.ParseSettings)
 }
 
 func (v *companyView) scanSchedule(row pgx.CollectableRow) (attendance.Schedule, error) {

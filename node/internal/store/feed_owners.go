@@ -18,9 +18,6 @@ import (
 // the operator's have 'active'. The command `webhook replay` of release 0.4 could overwrite the state, so only the
 // empty url tells the two kinds apart for certain.
 const (
-	// ownersWebhooksFormat is the format to which a database must be finalized before owners can add webhooks.
-	ownersWebhooksFormat = compactFormat
-
 	ownersWebhooksSQL = `SELECT w.company_id, w.webhook, w.owner_url, w.kinds, w.secret,
 			CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq, w.changed_at, CASE WHEN w.testing THEN w.test_at END,
 			w.next_seq < coalesce((SELECT t.next_seq FROM timesheets AS t
@@ -87,22 +84,13 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 
 // EditWebhook decides and stores a request under the company's lock, and returns the webhook as Decide does.
 func (db *DB) EditWebhook(ctx context.Context, by access.Actor, company string, r *webhooks.Request) (w webhooks.Webhook, err error) {
-	finalized := false
-	if r.Op == webhooks.Add {
-		// The table controls is GLOBAL, so it is read before the company is locked.
-		upgrade, err := db.Upgrade(ctx)
-		if err != nil {
-			return w, err
-		}
-		finalized = upgrade.Format >= ownersWebhooksFormat
-	}
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var all []webhooks.Webhook
 		into(&all, scanWebhook, v.queue(companyWebhooksSQL))
 		if _, err := v.presentedSession(ctx, by); err != nil {
 			return err
 		}
-		w, err = r.Decide(all, finalized)
+		w, err = r.Decide(all)
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/notify"
 )
@@ -132,7 +131,9 @@ func (db *DB) EditPushChoice(ctx context.Context, by access.Actor, company, empl
 		if err != nil {
 			return err
 		}
-		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, pushDocument, string(text), storedrules.CurrentVersion)
+		if err := v.queuePutEmployeeText(employee, pushDocument, string(text)); err != nil {
+			return err
+		}
 		v.queueWatch()
 		return nil
 	})

@@ -14,11 +14,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/notify"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 const (
@@ -148,7 +148,7 @@ func (v *companyView) noticeEdits(employees []string) {
 		SELECT $1::text::crdb_internal_region, $3::text, u.employee, $5::text, $6::text, $7::int8 FROM unnest($4::text[]) AS u (employee)
 		WHERE EXISTS (SELECT 1 FROM company_documents AS m WHERE HERE(m) AND m.name = $8)
 		ON CONFLICT (crdb_region, company_id, employee_id, name) DO UPDATE SET document = excluded.document`,
-		slices.Compact(slices.Sorted(slices.Values(employees))), editDocument, pushChange(), storedrules.CurrentVersion, pushDocument)
+		slices.Compact(slices.Sorted(slices.Values(employees))), editDocument, pushChange(), upgrade.PreviousRules, pushDocument)
 	v.queueNews()
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -25,6 +26,9 @@ type companyView struct {
 	// home and from are the regions that have rows of the company. They are equal unless the company is moving.
 	home, from string
 	company    string
+	// deployed says which documents the transaction may store. Only withCompanyLock sets it, so other transactions can store only
+	// what the previous release reads.
+	deployed upgrade.Version
 }
 
 // homeView is the view of a transaction that has checked that the company is at home and not moving, as lockSheet does.

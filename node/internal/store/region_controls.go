@@ -42,8 +42,8 @@ func (s storedSwitch) of(kind region.SwitchKind, name string) region.Switch {
 var switchesSQL = `SELECT name, value FROM controls WHERE name IN ('` + strings.Join(slices.Sorted(maps.Values(rowOf)), `', '`) + `', '` +
 	resendControl + `', '` + upgradeControl + `')`
 
-// Switches returns the stored switches of all kinds. It also notes what ResendSince returns and whether the upgrade
-// is finalized, which are in the same table.
+// Switches returns the stored switches of all kinds. It also notes what ResendSince returns and what Deployed
+// returns, which are in the same table.
 func (db *DB) Switches(ctx context.Context) (list []region.Switch, err error) {
 	err = db.query(ctx, controlLane, func(ctx context.Context, pool *pool) error {
 		list = nil                              // discard the result of a failed attempt
@@ -53,13 +53,13 @@ func (db *DB) Switches(ctx context.Context) (list []region.Switch, err error) {
 			return err
 		}
 		since := ""
-		finalized := ""
+		deployed := ""
 		for _, row := range stored {
 			switch row.Name {
 			case resendControl:
 				since = row.Value
 			case upgradeControl:
-				finalized = row.Value
+				deployed = row.Value
 			}
 			for kind, name := range rowOf {
 				if name != row.Name {
@@ -75,9 +75,10 @@ func (db *DB) Switches(ctx context.Context) (list []region.Switch, err error) {
 			}
 		}
 		db.resendSince.Store(since)
-		// A damaged row must not hold up an evacuation. Ignoring the error only means that days are stored as JSON.
-		u, _ := decodeUpgrade(finalized)
-		db.upgrade.Store(&u)
+		// A damaged row must not hold up an evacuation, so the node then keeps what it knew.
+		if u, err := decodeUpgrade(deployed); err == nil {
+			db.upgrade.Store(&u)
+		}
 		return nil
 	})
 	if err != nil {
@@ -103,15 +104,8 @@ func (db *DB) SetSwitches(ctx context.Context, kind region.SwitchKind, list []re
 	stored := make([]region.Switch, len(list))
 	err := db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
 		copy(stored, list)
-		// The row must exist before it is locked, so that two operators take turns.
-		if _, err := tx.Exec(ctx, `INSERT INTO controls (name, value, version) VALUES ($1, '', 0) ON CONFLICT (name) DO NOTHING`,
-			rowOf[kind]); err != nil {
-			return err
-		}
-		var value string
-		var version int64
-		row := tx.QueryRow(ctx, `SELECT value, version FROM controls WHERE name = $1 FOR UPDATE`, rowOf[kind])
-		if err := row.Scan(&value, &version); err != nil {
+		value, version, err := lockControl(ctx, tx, rowOf[kind])
+		if err != nil {
 			return err
 		}
 		byRegion, err := decodeSwitches(value)
@@ -162,6 +156,15 @@ func checkSwitches(ctx context.Context, tx pgx.Tx, engine Engine, list []region.
 		}
 	}
 	return nil
+}
+
+// lockControl locks and returns a row of controls. It creates a missing row first, so that its first two writers take turns too.
+func lockControl(ctx context.Context, tx pgx.Tx, name string) (value string, version int64, err error) {
+	if _, err := tx.Exec(ctx, `INSERT INTO controls (name, value, version) VALUES ($1, '', 0) ON CONFLICT (name) DO NOTHING`, name); err != nil {
+		return "", 0, err
+	}
+	err = tx.QueryRow(ctx, `SELECT value, version FROM controls WHERE name = $1 FOR UPDATE`, name).Scan(&value, &version)
+	return value, version, err
 }
 
 // setControl replaces the value of a row that holds no switches.

@@ -99,7 +99,7 @@ func (db *DB) readBanks(ctx context.Context, v *companyView, q bank.Query) (*ban
 
 func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	var settings []attendance.Settings
-	into(&settings, v.scanSettings, v.queue(settingsSQL))
+	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { settings = s.versions })
 	v.queuePeriods(&r.periods)
 	if v.from == v.home { // the feed of a moving company is in two regions, and cannot vouch for a subtotal
 		each(v.queue(`SELECT t.next_seq FROM timesheets AS t WHERE HERE(t)`), pgx.RowTo[int64], func(seq *int64) { r.nextSeq = *seq })

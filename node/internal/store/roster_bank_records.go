@@ -9,10 +9,10 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
@@ -46,11 +46,12 @@ func (db *DB) BankPayouts(ctx context.Context, home string, q bank.Query) (map[s
 // period can be closed even if this node cannot read the settings.
 func (db *DB) bankingToday(ctx context.Context, company string) (home string, today attendance.Date, banks bool, err error) {
 	var co board.Company
-	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
+	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error {
 		home = v.home
-		co.Settings, err = v.last().collect(ctx, v.scanSettings, `SELECT `+ruleText("s")+` FROM settings AS s WHERE HERE(s)
+		q := v.last().queue(`SELECT ` + settingsColumns + ` FROM settings AS s WHERE HERE(s)
 			AND EXISTS (SELECT 1 FROM settings AS t WHERE HERE(t) AND strpos(t.document, '"overtime_bank":') > 0) ORDER BY s.effective_from`)
-		return err
+		v.readSettings(q, func(s *storedSettings) { co.Settings = s.versions })
+		return v.tx.Flush(ctx)
 	})
 	if err != nil || len(co.Settings) == 0 {
 		return home, 0, false, err
@@ -106,7 +107,7 @@ func (v *companyView) queueDocumentsOfEmployees(name string, byEmployee map[stri
 		}
 		documents[i] = string(text)
 	}
-	v.queue(saveSubtotalsSQL, employees, documents, name, storedrules.CurrentVersion)
+	v.queue(saveSubtotalsSQL, employees, documents, name, upgrade.PreviousRules)
 	return nil
 }
 

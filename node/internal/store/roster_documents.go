@@ -6,7 +6,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 )
 
 var employeeDocumentSQL = `SELECT ` + ruleText("d") + ` FROM employee_documents AS d WHERE HERE(d) AND d.employee_id = $4 AND d.name = $5`
@@ -33,11 +32,32 @@ func (v *companyView) putEmployeeDocument(ctx context.Context, by access.Actor, 
 	if err != nil {
 		return err
 	}
-	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.CurrentVersion)
+	version, err := v.deployed.RulesVersionOf("employee_documents/"+name, text)
+	if err != nil {
+		return err
+	}
+	tag, err := v.tx.Exec(ctx, putEmployeeDocumentSQL, v.home, v.company, employee, name, text, version)
 	if err != nil || tag.RowsAffected() == 0 {
 		return err
 	}
 	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "employee_document", subject: employee + " " + name})
+}
+
+func (v *companyView) queuePutEmployeeDocument(employee, name string, document any) error {
+	text, err := change.EncodeDocument(name, document)
+	if err != nil {
+		return err
+	}
+	return v.queuePutEmployeeText(employee, name, text)
+}
+
+// queuePutEmployeeText is like queuePutDocument for a person's document.
+func (v *companyView) queuePutEmployeeText(employee, name, text string) error {
+	version, err := v.deployed.RulesVersionOf("employee_documents/"+name, text)
+	if err == nil {
+		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text, version)
+	}
+	return err
 }
 
 // saveDocuments writes changed records that are stored as people's documents, in two statements at most.
@@ -55,7 +75,9 @@ func (v *companyView) saveDocuments[K, V any](list []change.Delta[K, V], place f
 			return err
 		}
 		r["document"] = string(text)
-		r["rules_version"] = int64(storedrules.CurrentVersion)
+		if r["rules_version"], err = v.deployed.RulesVersionOf("employee_documents/"+name, string(text)); err != nil {
+			return err
+		}
 		put = append(put, r)
 	}
 	columns := []column{{"employee_id", "text", ""}, {"name", "text", ""}, {"document", "text", ""}, {"rules_version", "int8", ""}}

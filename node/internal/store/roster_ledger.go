@@ -9,7 +9,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -52,14 +51,6 @@ func (v *companyView) putBalanceEntry(key change.EntryKey, e *ledger.Entry) erro
 	}
 	v.queue(`DELETE FROM employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND t.name = $5`, key.Employee, name)
 	return nil
-}
-
-func (v *companyView) queuePutEmployeeDocument(employee, name string, document any) error {
-	text, err := change.EncodeDocument(name, document)
-	if err == nil {
-		v.tx.Queue(putEmployeeDocumentSQL, v.home, v.company, employee, name, text, storedrules.CurrentVersion)
-	}
-	return err
 }
 
 func (v *companyView) queueKeptFrom(date *attendance.Date) {

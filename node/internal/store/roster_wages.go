@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/wages"
@@ -142,7 +141,9 @@ func (v *companyView) writeWages(p *change.Plan) error {
 		if err != nil {
 			return err
 		}
-		v.tx.Queue(putCompanyDocumentSQL, v.home, v.company, c.Key, text, storedrules.CurrentVersion)
+		if err := v.queuePutDocument(c.Key, text); err != nil {
+			return err
+		}
 	}
 	if err := v.saveDocuments(p.Wages, func(employee string) (string, string) { return employee, wages.Document }); err != nil {
 		return err

@@ -24,7 +24,7 @@ func TestMigrateLeavesAnotherApplicationAlone(t *testing.T) {
 	}
 	before := theirs()
 	beside := func(user string) error {
-		_, err := MigrateBeside(t.Context(), m.url(user, "clock"), regions, testDeps().Log)
+		_, err := Migration{URL: m.url(user, "clock"), Regions: regions, Log: testDeps().Log, Beside: true}.Run(t.Context())
 		return err
 	}
 

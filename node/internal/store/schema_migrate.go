@@ -48,33 +48,34 @@ type Migrations struct {
 // The first run needs an administrator, who creates the roles and gives the database to the migrator. Later the
 // migrator may run it. The first run refuses a database that has another application's tables.
 func Migrate(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
-	return migration{url: url, regions: regions, log: log}.run(ctx)
+	return Migration{URL: url, Regions: regions, Log: log}.Run(ctx)
 }
 
-// MigrateBeside is Migrate for a database of PostgreSQL that another application uses too. It changes none of that application's
-// objects, and neither the database's owner nor the privileges of PUBLIC.
-func MigrateBeside(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
-	return migration{url: url, regions: regions, log: log, beside: true}.run(ctx)
+// Migration is Migrate with the choices that only some callers make.
+type Migration struct {
+	URL     string
+	Regions []string
+	Log     *slog.Logger
+	// Beside allows a database of PostgreSQL that another application uses too. The migration changes none of that application's
+	// objects, and neither the database's owner nor the privileges of PUBLIC.
+	Beside bool
+	// NodesStopped is the caller's promise that no node runs. Without it, a database of a release before the previous one is refused,
+	// because the nodes of such a release cannot run beside ours.
+	NodesStopped bool
 }
 
-type migration struct {
-	url     string
-	regions []string
-	log     *slog.Logger
-	beside  bool
-}
-
-func (m migration) run(ctx context.Context) (Migrations, error) {
-	for _, r := range m.regions {
+// Run carries out the migration, as Migrate describes.
+func (m Migration) Run(ctx context.Context) (Migrations, error) {
+	for _, r := range m.Regions {
 		if _, err := region.ParseName(r); err != nil {
 			return Migrations{}, fmt.Errorf("region %q: %w", r, err)
 		}
 	}
 	var done Migrations
 	var applied []string // collected over all attempts, because a later one finds the schema up to date
-	var empty bool       // whether any attempt found the database empty
-	err := retryConcurrent(ctx, m.log, func() (err error) {
-		done, err = m.once(ctx, &empty)
+	var found origin     // what the first attempt found
+	err := retryConcurrent(ctx, m.Log, func() (err error) {
+		done, err = m.once(ctx, &found)
 		applied = append(applied, done.Applied...)
 		return err
 	})
@@ -111,10 +112,10 @@ func isConcurrentDDL(err error) bool {
 // migrateConnectTimeout lets Migrate go on to the next host when one is frozen or cut off.
 const migrateConnectTimeout = 15 * time.Second
 
-func (m migration) once(whole context.Context, empty *bool) (done Migrations, err error) {
+func (m Migration) once(whole context.Context, found *origin) (done Migrations, err error) {
 	ctx, cancel := context.WithTimeout(whole, migrationTimeout)
 	defer cancel()
-	cc, err := pgx.ParseConfig(m.url)
+	cc, err := pgx.ParseConfig(m.URL)
 	if err != nil {
 		return done, fmt.Errorf("--database-url: %w", err)
 	}
@@ -126,7 +127,7 @@ func (m migration) once(whole context.Context, empty *bool) (done Migrations, er
 	done.Engine = CockroachDB
 	if !strings.HasPrefix(version, "CockroachDB") {
 		done.Engine = PostgreSQL
-		if cc, err = dbconn.Primary(ctx, cc, m.log); err != nil {
+		if cc, err = dbconn.Primary(ctx, cc, m.Log); err != nil {
 			return done, fmt.Errorf("connect to the database: %w", err)
 		}
 	}
@@ -138,7 +139,7 @@ func (m migration) once(whole context.Context, empty *bool) (done Migrations, er
 	// This comes first, because another application's goose_db_version would pass for ours.
 	tables, err := readInventory(ctx, conn, done.Engine)
 	if err == nil {
-		err = tables.checkFirst(done.Engine, m.beside)
+		err = tables.checkFirst(done.Engine, m.Beside)
 	}
 	if err != nil {
 		return done, err
@@ -147,36 +148,36 @@ func (m migration) once(whole context.Context, empty *bool) (done Migrations, er
 		return done, err
 	}
 	if done.Newer {
-		return leaveAlone(ctx, conn, done, m.regions)
+		return leaveAlone(ctx, conn, done, m.Regions)
+	}
+	if err := m.checkOrigin(ctx, conn, done.Version, found); err != nil {
+		return done, err
 	}
 	done.TakenOver = tables.takenOver
 	if err := prepareRoles(ctx, conn, done.Engine, &tables); err != nil {
 		return done, err
 	}
 	if done.Engine == CockroachDB {
-		if err := awaitServers(ctx, conn, m.regions, serverPatience, m.log); err != nil {
+		if err := awaitServers(ctx, conn, m.Regions, serverPatience, m.Log); err != nil {
 			return done, err
 		}
-		if err := cockroachRegions(ctx, conn, m.regions); err != nil {
+		if err := cockroachRegions(ctx, conn, m.Regions); err != nil {
 			return done, err
 		}
 	}
-	*empty = *empty || done.Version == 0
-	if err := applySchema(whole, cc, &done, m.log); err != nil {
+	if err := applySchema(whole, cc, &done, m.Log); err != nil {
 		return done, err
 	}
-	err = completeSchema(whole, conn, m.regions, *empty, &done)
+	err = completeSchema(whole, conn, m.Regions, *found, &done)
 	return done, err
 }
 
-// completeSchema takes the steps that follow the migrations. empty says that the database had no tables before them.
-func completeSchema(ctx context.Context, conn *pgx.Conn, regions []string, empty bool, done *Migrations) (err error) {
+// completeSchema takes the steps that follow the migrations.
+func completeSchema(ctx context.Context, conn *pgx.Conn, regions []string, found origin, done *Migrations) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, migrationTimeout)
 	defer cancel()
-	if empty {
-		if err := finalizeNew(ctx, conn); err != nil {
-			return err
-		}
+	if err := pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return found.setVersion(ctx, tx) }); err != nil {
+		return fmt.Errorf("store the deployment's version: %w", err)
 	}
 	if done.Engine == PostgreSQL {
 		have, err := labels(ctx, conn, done.Engine) // the migrations may have added tables, which need their partitions

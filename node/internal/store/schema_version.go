@@ -16,7 +16,7 @@ import (
 // is the newer one.
 
 // CheckSchema returns an error when the schema is older than this program needs. The error says which command to run. A
-// newer schema is accepted, because releases overlap in an upgrade, until that upgrade is finalized.
+// newer schema is accepted, because releases overlap in an upgrade, until the deployment's version is raised.
 // CheckSchema tries until ctx is done.
 func (db *DB) CheckSchema(ctx context.Context) error {
 	need, err := SchemaVersion(db.Engine)
@@ -34,7 +34,7 @@ func (db *DB) CheckSchema(ctx context.Context) error {
 	if have < need {
 		return fmt.Errorf("the database's schema has version %d and this program needs %d: run `punchclock migrate` first", have, need)
 	}
-	return db.checkFormat(ctx)
+	return db.checkDeployed(ctx)
 }
 
 // SchemaIsNewer reports whether a later release has migrated the database.

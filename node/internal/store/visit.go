@@ -77,7 +77,7 @@ func (db *DB) visitFrom(rows *visitRows, q VisitQuery) (_ *Visit, err error) {
 	if r.postings, err = employment.ParsePostings(r.person.postings); err != nil {
 		return nil, err
 	}
-	return r.compose(db.Finalized())
+	return r.compose()
 }
 
 // rulesOfVisit returns a company's compiled rules, and caches them if they had to be read.
@@ -92,7 +92,7 @@ func (db *DB) rulesOfVisit(id string, c *visitCompany) (storedrules.Compiled, er
 	return db.rules.Put(id, c.version.String(), set)
 }
 
-func (r *ownVisit) compose(finalized bool) (v *Visit, err error) {
+func (r *ownVisit) compose() (v *Visit, err error) {
 	p := r.person
 	profile := r.company.profile
 	v = &Visit{
@@ -114,13 +114,13 @@ func (r *ownVisit) compose(finalized bool) (v *Visit, err error) {
 	version := r.planVersion(inputs, to)
 	// The phone stores the sites and jobs of today's settings with its plan, so the version must cover them too.
 	if settings.Workplace != nil {
-		version = shortDigest(fmt.Appendln(nil, version, settings.EffectiveFrom, finalized))
+		version = shortDigest(fmt.Appendln(nil, version, settings.EffectiveFrom))
 	}
 	if v.Versions.Update(r.Have, "plan", version) {
 		if v.Plan, err = r.plan(inputs, max(from, v.Today-1), to); err != nil {
 			return nil, err
 		}
-		v.Workplace = r.workplace(v, finalized)
+		v.Workplace = r.workplace(v)
 	}
 	return v, r.addDays(v)
 }

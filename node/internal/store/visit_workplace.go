@@ -6,22 +6,14 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
-// Finalized reports whether the upgrade has been finalized, so that no older release can run any more. It returns what this
-// node last learned, without reading the database.
-func (db *DB) Finalized() bool {
-	u := db.upgrade.Load()
-	return u != nil && u.Format >= compactFormat
-}
-
 // atOwnSite returns the settings of the site to which the employee belongs on a date.
 func (r *ownVisit) atOwnSite(v *Visit, d attendance.Date) attendance.Settings {
 	settings := v.On(d)
 	return settings.At(attendance.PostingOn(r.postings, d).Site)
 }
 
-// workplace returns what the phone needs for the visit's plan, or nil if the company has neither sites nor jobs. Until the
-// upgrade is finalized it offers no choice of jobs and no areas, so that the phone sends nothing that 0.3 refuses.
-func (r *ownVisit) workplace(v *Visit, finalized bool) *VisitWorkplace {
+// workplace returns what the phone needs for the visit's plan, or nil if the company has neither sites nor jobs.
+func (r *ownVisit) workplace(v *Visit) *VisitWorkplace {
 	w := new(VisitWorkplace)
 	var named *attendance.Workplace // the workplace whose jobs were last added to w
 	for _, d := range v.Plan {
@@ -34,16 +26,13 @@ func (r *ownVisit) workplace(v *Visit, finalized bool) *VisitWorkplace {
 			named = all
 		}
 		posting := attendance.PostingOn(r.postings, d.Date)
-		if !finalized {
-			posting.Jobs = nil
-		}
 		posted := len(r.postings) > 0 && d.Date >= r.postings[0].From
 		if posted && !slices.ContainsFunc(w.Postings, func(p attendance.Posting) bool { return p.From == posting.From }) {
 			w.Postings = append(w.Postings, posting)
 		}
-		addSite(w, all.Site(posting.Site), finalized)
+		addSite(w, all.Site(posting.Site))
 		for _, shift := range slices.Concat(d.Shifts, d.Standby) {
-			addSite(w, all.Site(shift.Site), finalized)
+			addSite(w, all.Site(shift.Site))
 		}
 	}
 	if w.Sites == nil && w.Jobs == nil {
@@ -60,12 +49,12 @@ func addJobs(w *VisitWorkplace, jobs []attendance.Job) {
 	}
 }
 
-func addSite(w *VisitWorkplace, s *attendance.Site, finalized bool) {
+func addSite(w *VisitWorkplace, s *attendance.Site) {
 	if s == nil || w.Site(s.ID) != nil {
 		return
 	}
 	shown := attendance.Site{ID: s.ID, Name: s.Name, ClockIn: s.ClockIn}
-	if finalized && s.ClockIn == attendance.NearSite {
+	if s.ClockIn == attendance.NearSite {
 		shown.Area = s.Area
 	}
 	w.Sites = append(w.Sites, shown)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -76,9 +76,9 @@ func (r *releases) remove() error {
 	return os.RemoveAll(r.dir)
 }
 
-// upgrade migrates the database with this release and then replaces node after node. The release before has created the
+// upgradeNodes migrates the database with this release and then replaces node after node. The release before has created the
 // database and so has finalized it, which must not stand in the way of a rollback to that release.
-func upgrade(ctx context.Context, s *target) error {
+func upgradeNodes(ctx context.Context, s *target) error {
 	s.binary = s.releases.older
 	if err := s.enrolPhones(ctx, "older"); err != nil {
 		return err
@@ -107,7 +107,7 @@ func upgrade(ctx context.Context, s *target) error {
 	if err := s.storeCounts(ctx); err != nil {
 		return err
 	}
-	text, err := s.operate(ctx, "upgrade", "check", "--to="+storedrules.PreviousRelease)
+	text, err := s.operate(ctx, "upgrade", "check", "--to="+upgrade.PreviousRelease)
 	if err != nil {
 		err = fmt.Errorf("%w\n%s", err, text)
 	}

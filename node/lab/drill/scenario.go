@@ -220,7 +220,7 @@ func nodeScenarios() []Scenario {
 			Before: before, During: 5 * second, After: after,
 			Bounds: Bounds{NoneFailed: true, P99: second},
 			needs:  needs{releases: true},
-			inject: upgrade, heal: rollBack,
+			inject: upgradeNodes, heal: rollBack,
 		},
 		{
 			Name: "collector-down", About: "the collector of the traces goes away",

@@ -169,6 +169,7 @@ var Life = []Step{
 	{5, "owner", "DELETE /v1/source-names/door", ""},
 	{4, "owner", "DELETE /v1/sources/door", ""},
 	{4, "owner", "GET /v1/company/states", ""},
+	{2, "owner", "GET /v1/company/upgrades", ""},
 	{9, "owner", "PUT /v1/company/closing-request", `{"asked":false}`},
 	{45, "owner", "GET /v1/company/export", ""},
 	{2, "owner", "GET /v1/restore", ""},

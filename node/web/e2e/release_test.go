@@ -186,10 +186,13 @@ func releaseWorld(t *testing.T, binary string) *world {
 func (w *world) upgrade(t *testing.T, binary string) {
 	t.Helper()
 	w.Binary = binary
-	if _, err := w.Run(t.Context(), "migrate", "--database-url="+w.DatabaseURL("eu-west"), "--regions=eu-west"); err != nil {
+	if err := w.RemoveNodes(t.Context(), "eu-west", w.Say); err != nil {
 		t.Fatal(err)
 	}
-	w.replaceNode(t, binary)
+	if _, err := w.Run(t.Context(), "migrate", "--nodes-stopped", "--database-url="+w.DatabaseURL("eu-west"), "--regions=eu-west"); err != nil {
+		t.Fatal(err)
+	}
+	w.startNode(t, binary)
 }
 
 func (w *world) replaceNode(t *testing.T, binary string) {
@@ -197,6 +200,11 @@ func (w *world) replaceNode(t *testing.T, binary string) {
 	if err := w.RemoveNodes(t.Context(), "eu-west", w.Say); err != nil {
 		t.Fatal(err)
 	}
+	w.startNode(t, binary)
+}
+
+func (w *world) startNode(t *testing.T, binary string) {
+	t.Helper()
 	if err := w.SetNodes(t.Context(), "eu-west", cluster.NodeGroup{Count: 1, Binary: binary}, w.Say); err != nil {
 		t.Fatal(err)
 	}

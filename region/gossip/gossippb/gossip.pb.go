@@ -85,6 +85,7 @@ type Meta struct {
 	PublicAddrs    [][]byte               `protobuf:"bytes,6,rep,name=public_addrs,json=publicAddrs,proto3" json:"public_addrs,omitempty"`           // 4 or 16 bytes each
 	Release        string                 `protobuf:"bytes,7,opt,name=release,proto3" json:"release,omitempty"`                                      // for people; empty from a release that did not say it
 	DatabaseMillis uint32                 `protobuf:"varint,8,opt,name=database_millis,json=databaseMillis,proto3" json:"database_millis,omitempty"` // the round trip to PostgreSQL's primary; 0 if unknown
+	NewestVersion  uint32                 `protobuf:"varint,9,opt,name=newest_version,json=newestVersion,proto3" json:"newest_version,omitempty"`    // the highest version of a deployment that the node runs on; 0 from release 0.7
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -171,6 +172,13 @@ func (x *Meta) GetRelease() string {
 func (x *Meta) GetDatabaseMillis() uint32 {
 	if x != nil {
 		return x.DatabaseMillis
+	}
+	return 0
+}
+
+func (x *Meta) GetNewestVersion() uint32 {
+	if x != nil {
+		return x.NewestVersion
 	}
 	return 0
 }
@@ -595,7 +603,7 @@ var File_gossip_proto protoreflect.FileDescriptor
 
 const file_gossip_proto_rawDesc = "" +
 	"\n" +
-	"\fgossip.proto\x12\x14punchclock.gossip.v1\"\x8b\x02\n" +
+	"\fgossip.proto\x12\x14punchclock.gossip.v1\"\xb2\x02\n" +
 	"\x04Meta\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x121\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x1b.punchclock.gossip.v1.StateR\x05state\x12\x1b\n" +
@@ -605,7 +613,8 @@ const file_gossip_proto_rawDesc = "" +
 	"\x06weight\x18\x05 \x01(\rR\x06weight\x12!\n" +
 	"\fpublic_addrs\x18\x06 \x03(\fR\vpublicAddrs\x12\x18\n" +
 	"\arelease\x18\a \x01(\tR\arelease\x12'\n" +
-	"\x0fdatabase_millis\x18\b \x01(\rR\x0edatabaseMillis\"\xfa\x01\n" +
+	"\x0fdatabase_millis\x18\b \x01(\rR\x0edatabaseMillis\x12%\n" +
+	"\x0enewest_version\x18\t \x01(\rR\rnewestVersion\"\xfa\x01\n" +
 	"\aMessage\x120\n" +
 	"\x04load\x18\x01 \x01(\v2\x1a.punchclock.gossip.v1.LoadH\x00R\x04load\x12>\n" +
 	"\n" +

@@ -330,6 +330,7 @@ var Table = map[string]Right{
 			"GET /v1/company/export":             noKey,
 			"PUT /v1/company/sign-in":            noKey,
 			"GET /v1/company/states":             noKey,
+			"GET /v1/company/upgrades":           noKey,
 			"GET /v1/restore/review":             noKey,
 			"PUT /v1/restore/review":             noKey,
 			"GET /v1/credentials":                noKey,

@@ -1137,6 +1137,7 @@ components:
             - degraded
             - suspended
             - unknown_field
+            - upgrading
             - unavailable
         final:
           type: boolean
@@ -1273,7 +1274,8 @@ components:
       description: |
         `overloaded`: nothing was written. `unavailable`: the punch may be committed or not. `suspended`: an operator has
         stopped the company for a while. `degraded`: a read that is not served at the present level. `unknown_field`:
-        `field` is not known to the release of this node, and nothing was written. Keep the punch, also after many such
+        `field` is not known to the release of this node, and nothing was written. `upgrading`: the request needs a feature
+        that waits until an upgrade is final, and nothing was written; no punch gets this answer. Keep the punch, also after many such
         answers. Not final: send the same id again after `Retry-After`.
       headers:
         Punchclock-Node: {$ref: "#/components/headers/Node"}

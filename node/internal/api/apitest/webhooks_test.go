@@ -232,7 +232,7 @@ func TestAnErasureRemovesTheMakerOfAWebhook(t *testing.T) {
 	}
 }
 
-func TestOwnersWebhooksKeepTheirStoredFormAndNeedAFinalizedDatabase(t *testing.T) {
+func TestOwnersWebhooksKeepTheirStoredForm(t *testing.T) {
 	t.Parallel()
 	s := newHookShop(t, testkit.Start(t, testkit.Config{Regions: []string{home}}))
 	url := s.Env.ReceiveWebhooks(t, http.NotFoundHandler())
@@ -246,10 +246,6 @@ func TestOwnersWebhooksKeepTheirStoredFormAndNeedAFinalizedDatabase(t *testing.T
 	if served {
 		t.Error("the row has the state or the address of an operator's webhook")
 	}
-
-	_, err = db.Exec(t.Context(), `DELETE FROM controls WHERE name = 'finalized'`)
-	s.must(err)
-	s.addHook("early", url, 409)
 }
 
 func TestAnOwnersWebhookMovesWithItsCompany(t *testing.T) {

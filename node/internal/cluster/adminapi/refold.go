@@ -13,7 +13,7 @@ type Refold struct {
 	// OpenDates are being calculated, and WaitingDates lie in closed periods. A date counts once for each company.
 	OpenDates    int `json:"open_dates"`
 	WaitingDates int `json:"waiting_dates"`
-	// WaitsUntil is when the last of the closed periods stop waiting. It is zero while nodes of several releases run.
+	// WaitsUntil is when the deployment's version rises, which the closed periods wait for. It is zero while that is not known.
 	WaitsUntil time.Time `json:"waits_until,omitzero"`
 }
 
@@ -27,7 +27,7 @@ func (r *Refold) String() string {
 	case r.WaitingDates == 0:
 		return text
 	case r.WaitsUntil.IsZero():
-		return text + fmt.Sprintf("; closed dates: %d, which wait while nodes of several releases run", r.WaitingDates)
+		return text + fmt.Sprintf("; closed dates: %d, which wait until the deployment's version rises", r.WaitingDates)
 	default:
 		return text + fmt.Sprintf("; closed dates: %d, which wait until %s", r.WaitingDates, r.WaitsUntil.UTC().Format(time.RFC3339))
 	}

@@ -28,11 +28,13 @@ type Status struct {
 	AskingToClose int `json:"companies_asking_to_close,omitzero"`
 	// Companies are the first companies that an operator has suspended or limited.
 	Companies []Company `json:"companies,omitempty"`
-	// CompaniesUnknown is a fixed message that is set if Companies, RestoredAt, Refold or the regions' Unused flags could not
+	// CompaniesUnknown is a fixed message that is set if Companies, RestoredAt, Upgrade, Refold or the regions' Unused flags could not
 	// be read from the database. Values that were read before the failure are kept.
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
 	// FoldFailures are the homes whose days the answering node cannot fold.
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
+	// Upgrade is nil if the deployment has the newest version and every company has had its corrections.
+	Upgrade *Upgrade `json:"upgrade,omitempty"`
 	// Refold is nil if no day waits for a new fold version, or if the database did not answer. It is some seconds old.
 	Refold *Refold `json:"refold,omitempty"`
 	// Replication is a few seconds old. It is nil on CockroachDB, and while the database does not answer.
@@ -128,6 +130,9 @@ func (s *Status) WriteTable(out io.Writer) error {
 		line("replication", s.Replication.State)
 	}
 	s.Upkeep.Each(func(subject, text, _ string) { line(subject, text) })
+	if s.Upgrade != nil {
+		line("upgrade", s.Upgrade.Summary)
+	}
 	if s.Refold != nil {
 		line("refold", s.Refold.String())
 	}

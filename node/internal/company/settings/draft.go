@@ -63,6 +63,7 @@ func (d *Draft) Rules(set *attendance.RuleSet) (*attendance.Rules, error) {
 	}
 	return attendance.NewRules(attendance.RuleSet{
 		Settings:  settings,
+		Upgrades:  set.Upgrades,
 		Schedules: overlay(set.Schedules, d.Schedules, nil, func(s attendance.Schedule) key { return key{s.Name, s.EffectiveFrom} }),
 		Holidays:  overlay(set.Holidays, put, removed, func(h attendance.Holiday) key { return key{h.Calendar, h.Date} }),
 	})

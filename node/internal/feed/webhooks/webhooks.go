@@ -84,14 +84,13 @@ type Request struct {
 	At     time.Time
 }
 
-// Decide returns the webhook as it is after the request, or why the request is refused. all are the company's webhooks,
-// and finalized says whether the operator has finalized the upgrade.
-func (r *Request) Decide(all []Webhook, finalized bool) (Webhook, error) {
+// Decide returns the webhook as it is after the request, or why the request is refused. all are the company's webhooks.
+func (r *Request) Decide(all []Webhook) (Webhook, error) {
 	if !punch.ValidSource(r.Name) {
 		return Webhook{}, punch.InvalidField("webhook", punch.NameRule)
 	}
 	if r.Op == Add {
-		return r.add(all, finalized)
+		return r.add(all)
 	}
 	i := slices.IndexFunc(all, func(w Webhook) bool { return w.Name == r.Name })
 	switch {
@@ -108,10 +107,7 @@ func (r *Request) Decide(all []Webhook, finalized bool) (Webhook, error) {
 	}
 }
 
-func (r *Request) add(all []Webhook, finalized bool) (Webhook, error) {
-	if !finalized {
-		return Webhook{}, punch.Errorf(punch.Conflict, "owners can add webhooks once the operator has run `punchclock upgrade finalize`")
-	}
+func (r *Request) add(all []Webhook) (Webhook, error) {
 	owned := 0
 	for i := range all {
 		if all[i].Name == r.Name {
@@ -127,8 +123,7 @@ func (r *Request) add(all []Webhook, finalized bool) (Webhook, error) {
 	return r.change(Webhook{Name: r.Name})
 }
 
-// noRoom returns a conflict with the company's other webhooks. It names a field, so that a page can tell it from the
-// conflict with an upgrade that is not finalized.
+// noRoom returns a conflict with the company's other webhooks.
 func noRoom(format string, args ...any) error {
 	err := punch.Errorf(punch.Conflict, format, args...)
 	err.Field = "webhook"

@@ -5,7 +5,6 @@ package refold
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
@@ -28,18 +27,16 @@ type Position struct {
 	Waiting []checked.Dates `json:"waiting,omitempty"`
 	// Resumed are the closed dates whose wait has ended.
 	Resumed []checked.Dates `json:"resumed,omitempty"`
-	// Mixed is the latest time at which another release may have been running. The time for a rollback counts from it.
-	Mixed time.Time `json:"mixed"`
 }
 
 // Begin returns the position of a company whose stored days lie within the dates.
-func Begin(seq int64, dates checked.Dates, now time.Time) Position {
-	return Position{Fold: attendance.FoldVersion, Seq: seq, Dates: dates, Left: []checked.Dates{dates}, Mixed: now}
+func Begin(seq int64, dates checked.Dates) Position {
+	return Position{Fold: attendance.FoldVersion, Seq: seq, Dates: dates, Left: []checked.Dates{dates}}
 }
 
 // Empty returns the position of a company that has no stored days.
-func Empty(now time.Time) Position {
-	return Position{Fold: attendance.FoldVersion, Mixed: now}
+func Empty() Position {
+	return Position{Fold: attendance.FoldVersion}
 }
 
 // Current reports whether the position belongs to this program's fold version.

@@ -4,7 +4,6 @@ import (
 	"encoding/json/v2"
 	"math/rand/v2"
 	"testing"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
@@ -15,7 +14,7 @@ func TestAPositionVouchesOnlyForDatesThatWereFolded(t *testing.T) {
 	all := checked.Dates{From: 20_000, To: 20_200}
 	for seed := range uint64(200) {
 		dice := rand.New(rand.NewPCG(seed, 0))
-		position := Begin(seq, all, time.Time{})
+		position := Begin(seq, all)
 		folded, waits, waited := map[attendance.Date]bool{}, map[attendance.Date]bool{}, map[attendance.Date]bool{}
 		for !position.Finished() {
 			step, found := position.Next()
@@ -62,7 +61,7 @@ func TestAPositionVouchesOnlyForDatesThatWereFolded(t *testing.T) {
 }
 
 func TestThePositionOfAnotherFoldVersionVouchesForNothing(t *testing.T) {
-	position := Begin(100, checked.Dates{From: 1, To: 9}, time.Time{})
+	position := Begin(100, checked.Dates{From: 1, To: 9})
 	position.Finish(position.Dates)
 	position.Fold--
 	if got := position.VersionOf(Row{Date: 5, Seq: 1, Fold: 1}); got != 1 || position.Finished() {

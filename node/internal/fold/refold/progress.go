@@ -1,8 +1,6 @@
 package refold
 
 import (
-	"time"
-
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
 )
 
@@ -12,8 +10,6 @@ type Progress struct {
 	Companies, NotBegun int
 	// Open dates can be folded now, and Waiting dates lie in closed periods. A date counts once for each company.
 	Open, Waiting int
-	// Mixed is the latest Position.Mixed among the companies with dates that wait.
-	Mixed time.Time
 }
 
 // Add counts one company.
@@ -28,9 +24,6 @@ func (sum *Progress) Add(p *Position) {
 	}
 	sum.Open += count(p.Left)
 	sum.Waiting += count(p.Waiting)
-	if len(p.Waiting) > 0 && p.Mixed.After(sum.Mixed) {
-		sum.Mixed = p.Mixed
-	}
 }
 
 func count(list []checked.Dates) (dates int) {

@@ -16,6 +16,8 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 	"go.opentelemetry.io/otel/trace"
+
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // poolCheckEvery is the period of a pool's health check. It bounds how long a pool lacks an idle connection before it
@@ -114,9 +116,9 @@ func Open(ctx context.Context, cfg Config, deps Deps) (*Gateways, error) {
 	return gs, nil
 }
 
-// FormatTag ends the application_name of every connection, and names the newest stored format that this release reads.
-// `punchclock upgrade finalize` recognises older releases by its absence.
-const FormatTag = " (format 1)"
+// FormatTag ends the application_name of every connection, and names the newest version of a deployment that this release
+// runs on. `punchclock upgrade finalize` recognises older releases by its absence.
+var FormatTag = fmt.Sprintf(" (format %d)", upgrade.Newest)
 
 func poolConfig(base *pgxpool.Config, addr address, c PoolConfig) *pgxpool.Config {
 	cfg := base.Copy()

@@ -1,4 +1,4 @@
-package storedrules_test
+package upgrade_test
 
 import (
 	"encoding"
@@ -10,11 +10,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // members returns the paths of all JSON members of a type. within has the types that enclose it.
@@ -41,9 +41,6 @@ func members(t reflect.Type, within ...reflect.Type) (paths []string) {
 }
 
 func TestStoredDocumentsHaveOnlyWhatThePreviousReleaseReads(t *testing.T) {
-	if storedrules.CurrentVersion != storedrules.PreviousVersion {
-		t.Errorf("every document is stored with version %d, which release %s refuses", storedrules.CurrentVersion, storedrules.PreviousRelease)
-	}
 	text, err := os.ReadFile("testdata/members.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +65,7 @@ func TestStoredDocumentsHaveOnlyWhatThePreviousReleaseReads(t *testing.T) {
 	} {
 		for _, member := range members(reflect.TypeOf(document)) {
 			if !listed[name+member] {
-				t.Errorf("%s is new. Release %s would refuse or misread it, so it needs a higher version.", name+member, storedrules.PreviousRelease)
+				t.Errorf("%s is new. Release %s would refuse or misread it, so it needs a higher version.", name+member, upgrade.PreviousRelease)
 			}
 			delete(listed, name+member)
 		}

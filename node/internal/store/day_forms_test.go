@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json/jsontext"
 	"fmt"
-	"log/slog"
 	"strings"
 	"testing"
 
@@ -112,56 +111,6 @@ func TestBothFormsReadAlike(t *testing.T) {
 			if packed[i] != want {
 				t.Errorf("compact rows read as\n%s\nand JSON as\n%s", packed[i], want)
 			}
-		}
-	})
-}
-
-func TestOnlyAFinalizedDatabaseGetsCompactRows(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, finalized *testStore) {
-		finalized.longOnCockroach("it migrates a database")
-		url := finalized.emptyDatabase().URL("us-east")
-		migrate := func() {
-			_, err := Migrate(finalized.ctx, url, regions[:1], slog.New(slog.DiscardHandler))
-			finalized.must(err)
-		}
-		migrate()
-		s := mustOpen(t, finalized.server, url)
-		expect := func(when string, days, changes int) {
-			t.Helper()
-			_, err := s.Switches(s.ctx)
-			s.must(err)
-			company := s.company(string(foldHome))
-			date, at := workday()
-			s.record(company, "anna", punch.In, at("08:00"))
-			s.rebuild(company, date, date)
-			for table, want := range map[string]int{"days": days, "changes": changes} {
-				if n := s.count(`SELECT count(*) FROM `+table+` AS d WHERE company_id = $1 AND `+isPacked, company); n != want {
-					t.Errorf("%s, %d %s are compact, want %d", when, n, table, want)
-				}
-			}
-		}
-		expect("in a new database", 1, 1)
-		s.exec(`DELETE FROM controls`)
-		migrate()
-		expect("in a database that had tables", 0, 0)
-
-		company := finalized.company(string(foldHome))
-		if _, err := s.Adopt(s.ctx, finalized.DB, company, foldHome); err == nil || !strings.Contains(err.Error(), "upgrade finalize") {
-			t.Errorf("Adopt from a finalized deployment returned %v, want a refusal", err)
-		}
-		if open, err := finalized.open(s.ctx, company); !open {
-			t.Errorf("the refusal closed the company (%v)", err)
-		}
-
-		command := s.mustOpenWith(testConfig(url), testDeps())
-		s.must(command.Finalize(s.ctx, true))
-		expect("with changes as JSON", 1, 0)
-		s.must(command.Finalize(s.ctx, false))
-		expect("after finalizing", 1, 1)
-
-		s.exec(`UPDATE controls SET value = '{"format":2}' WHERE name = $1`, upgradeControl)
-		if err := s.CheckSchema(s.ctx); err == nil {
-			t.Error("CheckSchema accepts the format of a newer release")
 		}
 	})
 }

@@ -1,18 +1,17 @@
 package store
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/company/storedrules"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -83,7 +82,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 			}},
 		}
 		for table := range strings.FieldsSeq(rules + " " + documents) {
-			for _, version := range []int{storedrules.CurrentVersion + 1, storedrules.CurrentVersion} {
+			for _, version := range []int{upgrade.NewestRules + 1, upgrade.NewestRules} {
 				set := `rules_version = $2`
 				if strings.Contains(rules, table) {
 					set += `, changed_at = now()` // as every writer does, for the cache of rules
@@ -95,7 +94,7 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 					}
 					err := l.load()
 					refused := punch.CodeOf(err) == punch.Unavailable && strings.Contains(punch.AsError(err).Message, "written by a newer release")
-					if (version > storedrules.CurrentVersion && !refused) || (version == storedrules.CurrentVersion && err != nil) {
+					if (version > upgrade.NewestRules && !refused) || (version == upgrade.NewestRules && err != nil) {
 						t.Errorf("%s with %s of version %d returned %v", l.name, table, version, err)
 					}
 				}
@@ -108,29 +107,12 @@ func TestRulesOfANewerReleaseAreRefused(t *testing.T) {
 	})
 }
 
-func TestDocumentsAreStoredWithTheCurrentVersion(t *testing.T) {
+func TestDocumentsWithoutNewMembersKeepThePreviousVersion(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		c, _ := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
 		for _, table := range []string{"settings", "schedules", "company_documents"} {
-			if got := s.count(`SELECT min(rules_version) FROM `+table+` WHERE company_id = $1`, c.Company); got != storedrules.CurrentVersion {
-				t.Errorf("%s: version %d, want %d", table, got, storedrules.CurrentVersion)
-			}
-		}
-	})
-}
-
-func TestRulesAboveAVersionAreFoundInEveryTable(t *testing.T) {
-	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		c, _ := s.ruledOffice(attendance.DateOf(time.Now().UTC()))
-		operator := s.mustOpenForBackground(OperatorRole)
-		for table := range strings.FieldsSeq("settings schedules shifts company_documents employee_documents") {
-			for _, version := range []int{storedrules.PreviousVersion + 1, storedrules.PreviousVersion} {
-				s.exec(`UPDATE `+table+` SET rules_version = $2 WHERE company_id = $1`, c.Company, version)
-				companies, err := operator.CompaniesWithRulesAbove(s.ctx, storedrules.PreviousVersion)
-				s.must(err)
-				if got, want := slices.Contains(companies, c.Company), version > storedrules.PreviousVersion; got != want {
-					t.Errorf("a company with %s of version %d is found: %t, want %t", table, version, got, want)
-				}
+			if got := s.count(`SELECT min(rules_version) FROM `+table+` WHERE company_id = $1`, c.Company); got != upgrade.PreviousRules {
+				t.Errorf("%s: version %d, want %d", table, got, upgrade.PreviousRules)
 			}
 		}
 	})

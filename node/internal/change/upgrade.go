@@ -1,0 +1,67 @@
+package change
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
+)
+
+// Upgrade gives a company the one-time corrections that it has not had. Nodes make this change after the deployment's version has
+// risen, and the store refuses it before.
+type Upgrade struct{}
+
+// oneTime says what each correction does from the company's date on. A correction edits d.next like any rule, and reports whether the
+// company's owners must be told.
+var oneTime = map[upgrade.Correction]func(d *decision, record *upgrade.Record, from attendance.Date) (tell bool, err error){
+	upgrade.RulesVersion6: func(d *decision, record *upgrade.Record, from attendance.Date) (bool, error) {
+		record.Rules = append(record.Rules, attendance.Upgrade{RulesVersion: 6, From: from})
+		d.refold("", from, attendance.MaxDate)
+		return true, nil
+	},
+}
+
+func (Upgrade) needs() (Needs, error) { return Needs{Profile: true, Periods: true}, nil }
+
+func (Upgrade) decide(d *decision) error {
+	stored := &d.stored.Upgrades
+	missing := stored.Missing()
+	if len(missing) == 0 {
+		return nil
+	}
+	record := upgrade.Record{Rules: slices.Clone(stored.Rules), Had: slices.Concat(stored.Had, missing), Notices: slices.Clone(stored.Notices)}
+	from := d.firstUnpaidDate()
+	for _, correction := range missing {
+		tell, err := oneTime[correction](d, &record, from)
+		if err != nil {
+			return err
+		}
+		if tell {
+			record.Notices = append(record.Notices, upgrade.Notice{Correction: correction, From: from, MadeAt: d.stored.Now.Truncate(time.Second)})
+		}
+		d.log("upgrade", string(correction), map[string]attendance.Date{"from": from})
+	}
+	d.plan.Upgrades = &record
+	return nil
+}
+
+// firstUnpaidDate returns the first date of the running pay period, or the day after the last closed run if that is later. An earlier
+// run that is still open does not count, because many companies pay without ever closing a run.
+func (d *decision) firstUnpaidDate() attendance.Date {
+	settings := d.stored.settingsOn(d.today)
+	calendar := payroll.Calendar{
+		PayPeriod: d.stored.Profile.PayPeriod, WeekStart: time.Weekday(settings.WeekStart),
+		Stored: slices.Collect(maps.Values(d.stored.Periods)), Today: board.Today(d.stored.Now, *settings, d.zone),
+	}
+	first := calendar.On(calendar.Today).From
+	for _, period := range calendar.Stored {
+		if period.Closed {
+			first = max(first, min(period.To+1, attendance.MaxDate))
+		}
+	}
+	return first
+}
