@@ -18,6 +18,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -91,7 +92,7 @@ func mustOpen(tb testing.TB, server *cluster.Database, url string) *testStore {
 		tb.Fatal(err)
 	}
 	tb.Cleanup(db.Close)
-	db.upgrade.Store(&Upgrade{Format: compactFormat}) // as CheckSchema finds a new database
+	db.upgrade.Store(&Upgrade{Version: upgrade.Newest}) // as CheckSchema finds a new database
 	admin, err := pgx.Connect(ctx, server.URLOf(mustParse(tb, url).Database, "us-east"))
 	if err != nil {
 		tb.Fatal(err)

@@ -81,6 +81,9 @@ func (t *rosterTable) pageSQL(q *roster.Query) (sql string, args []any, err erro
 		values = ruleText("t")
 	}
 	sql = `SELECT ` + keys + `, ` + values + ` FROM ` + t.name + ` AS t WHERE HERE(t)`
+	if t == settingsTable {
+		sql += ` AND t.effective_from > ` + recordDate
+	}
 	if len(q.After) > 0 {
 		after := make([]string, len(t.keys))
 		for i, k := range t.keys {

@@ -90,30 +90,36 @@ func (c Counter) look(ctx context.Context) upgrade.Sighting {
 func (c Counter) report(ctx context.Context, seen upgrade.Sighting) error {
 	ctx, cancel := c.Tempo.WithTimeout(ctx, reportEvery/2)
 	defer cancel()
-	stored, err := c.Store.UpgradeState(ctx)
-	if err != nil {
+	// Most reports add nothing, which a read finds out without the lock.
+	state, err := c.Store.UpgradeState(ctx)
+	if err != nil || !c.add(&state, seen) {
 		return err
 	}
-	next := stored.Window.With(seen, stored.Now, c.Length)
-	recent := stored.Window.Current(stored.Now) && next.Until.Sub(stored.Window.Until) < c.Tempo.Poll(reportEvery)
-	if recent && next.Older == stored.Window.Older && next.Since.Equal(stored.Window.Since) && !next.Passed() {
-		return nil
-	}
-
 	raised := false
 	_, err = c.Store.EditUpgrade(ctx, func(s *store.UpgradeState) error {
-		raised = false
-		if s.Version.Raised() {
-			return nil
-		}
-		s.Window = s.Window.With(seen, s.Now, c.Length)
-		if raised = s.Window.Passed(); raised {
-			s.Raise()
-		}
+		raised = c.add(s, seen) && s.Version.Raised()
 		return nil
 	})
 	if err == nil && raised {
 		c.Log.InfoContext(ctx, "the rollback window has passed, so the deployment's version was raised", "version", int(upgrade.Newest))
 	}
 	return err
+}
+
+// add changes the state by a sighting, and reports whether it did. It leaves a window alone that another node has just renewed.
+func (c Counter) add(s *store.UpgradeState, seen upgrade.Sighting) bool {
+	stored := s.Window
+	next := stored.With(seen, s.Now, c.Length)
+	justRenewed := stored.Current(s.Now) && next.Until.Sub(stored.Until) < c.Tempo.Poll(reportEvery)
+	switch {
+	case s.Version.Raised():
+		return false
+	case next.Passed():
+		s.Raise()
+	case justRenewed && next.Older == stored.Older && next.Since.Equal(stored.Since):
+		return false
+	default:
+		s.Window = next
+	}
+	return true
 }
