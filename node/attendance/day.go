@@ -210,6 +210,8 @@ type Stamp struct {
 type Sender struct {
 	Role    string `json:"role"`
 	Subject string `json:"subject"`
+	// Teams has the teams, one on each line, of a manager who is limited to them and has sent the punch late.
+	Teams string `json:"teams,omitempty"`
 }
 
 // Totals are the durations of a day or of many days, in seconds.

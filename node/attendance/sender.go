@@ -23,7 +23,7 @@ func (e *event) personal() bool {
 func (e *event) stamp(loc *time.Location) Stamp {
 	s := Stamp{ID: e.id, Kind: e.kind, At: time.UnixMicro(e.micro).In(loc), Source: e.source, Job: e.job, Place: e.place}
 	if e.stored != nil {
-		s.Sender = Sender{Role: e.stored.SenderRole, Subject: e.stored.SenderSubject}
+		s.Sender = Sender{Role: e.stored.SenderRole, Subject: e.stored.SenderSubject, Teams: e.stored.SenderTeams}
 	}
 	if e.sentLate() {
 		s.SentLateAt = e.stored.ReceivedAt.In(loc)

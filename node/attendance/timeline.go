@@ -67,6 +67,8 @@ type Punch struct {
 	ReceivedAt    time.Time   `json:"received_at,omitzero"`
 	Job           string      `json:"job,omitempty"`
 	Place         punch.Place `json:"place,omitzero"`
+	// SenderTeams becomes Sender.Teams. It affects no hours, so sealed statements leave it out.
+	SenderTeams string `json:"-"`
 }
 
 // PunchOf returns the punch of a stored row.

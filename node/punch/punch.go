@@ -13,11 +13,6 @@
 // not count, because a renamed terminal or an older program may repeat a punch. The row keeps those of the first request.
 // A request with another kind or instant is refused with Conflict.
 //
-// # Fingerprint
-//
-// Each row also stores a digest of kind, time, source and note (Fingerprint). No decision of this build depends on it.
-// Nodes of earlier builds compare it, so its encoding must never change, and new fields stay out.
-//
 // # Final
 //
 // A refusal is final when the same request would be refused for ever (Code.Final). The device then sets the punch aside
@@ -27,8 +22,6 @@ package punch
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/binary"
 	"time"
 )
 
@@ -55,7 +48,7 @@ type Punch struct {
 	Route
 }
 
-// Request is the caller's part of a punch. Identity, sameness and fingerprint depend on it alone, so a retry through
+// Request is the caller's part of a punch. Identity and sameness depend on it alone, so a retry through
 // another node is still the same punch.
 type Request struct {
 	Company  string
@@ -79,6 +72,8 @@ type Stamp struct {
 	NeedsReview bool   // so old that the device's clock must have been wrong
 
 	Sender Sender
+	// SenderTeams has the teams, one on each line, of a manager who is limited to them and has sent someone else's punch late.
+	SenderTeams string
 }
 
 // Sender is the holder of the credential that a punch arrived with. Unlike the source, the caller cannot choose it. It
@@ -120,33 +115,8 @@ func (r *Request) PunchedAt() time.Time {
 func (p *Punch) Size() int {
 	// 512 covers the fixed fields, the queue entry and the caller's wait.
 	const fixed = 512
-	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Job) + len(p.Zone) + len(p.Sender.Subject)
-}
-
-// Fingerprint is a digest of the kind, time, source and note that a caller sent under one Key.
-type Fingerprint [16]byte
-
-// Fingerprint is SHA-256 over length-prefixed fields, cut to 128 bits. Rows store it, and nodes of earlier builds refuse
-// a retry whose fingerprint differs from the stored one. Its encoding must therefore never change.
-func (r *Request) Fingerprint() Fingerprint {
-	var scratch [256]byte
-	b := scratch[:0]
-	b = appendField(b, string(r.Kind))
-	if r.At.IsZero() {
-		b = append(b, 0)
-	} else {
-		b = append(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(r.At.UnixMicro()))
-	}
-	b = appendField(b, r.Source)
-	b = appendField(b, r.Note)
-	sum := sha256.Sum256(b)
-	return Fingerprint(sum[:16])
-}
-
-func appendField(b []byte, s string) []byte {
-	b = binary.AppendUvarint(b, uint64(len(s)))
-	return append(b, s...)
+	return fixed + len(p.Company) + len(p.Employee) + len(p.Source) + len(p.Note) + len(p.Job) + len(p.Zone) + len(p.Sender.Subject) +
+		len(p.SenderTeams)
 }
 
 // Receipt is the proof that a punch is committed.
@@ -214,8 +184,7 @@ type Stored struct {
 
 // Same reports whether the row and r are one punch. They must have the same identity, which is not compared.
 //
-// It compares the row's columns and never its fingerprint, so that a row written by an earlier build is not mistaken for
-// another punch. A request without a time is the same as one that sends the time inside its id.
+// A request without a time is the same as one that sends the time inside its id.
 func (s *Stored) Same(r *Request) bool { return s.Kind == r.Kind && s.PunchedAt.Equal(r.PunchedAt()) }
 
 // Resolve answers a request from the row under its key: the receipt of the row, or Conflict when the row is another

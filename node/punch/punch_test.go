@@ -6,57 +6,10 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"pgregory.net/rapid"
 )
 
 func aRequest() Request {
 	return Request{Company: "acme", Employee: "anna", ID: NewID(), Kind: In}
-}
-
-// TestFingerprintIsStable holds the encoding. Nodes of earlier builds compare it with stored rows, so after a change
-// they would refuse retries for ever.
-func TestFingerprintIsStable(t *testing.T) {
-	c := Request{Kind: BreakStart, At: time.UnixMicro(1_700_000_000_123_456), Source: "gate-1", Note: "späte"}
-	if got := fmt.Sprintf("%x", c.Fingerprint()); got != "427d22c0eb34b4b33cb0c9f7a3f97e12" {
-		t.Errorf("the fingerprint is %s, want 427d22c0eb34b4b33cb0c9f7a3f97e12", got)
-	}
-}
-
-func TestFingerprintTellsContentApart(t *testing.T) {
-	base := Request{Kind: In, At: time.UnixMicro(0), Source: "ab", Note: "c"}
-	seen := map[Fingerprint]string{base.Fingerprint(): "base"}
-	for name, c := range map[string]Request{
-		"kind":        {Kind: Out, At: base.At, Source: "ab", Note: "c"},
-		"no time":     {Kind: In, Source: "ab", Note: "c"},
-		"time":        {Kind: In, At: time.UnixMicro(1), Source: "ab", Note: "c"},
-		"shifted":     {Kind: In, At: base.At, Source: "a", Note: "bc"},
-		"swapped":     {Kind: In, At: base.At, Source: "c", Note: "ab"},
-		"source only": {Kind: In, At: base.At, Source: "abc"},
-	} {
-		f := c.Fingerprint()
-		if other, taken := seen[f]; taken {
-			t.Errorf("%s and %s have one fingerprint", name, other)
-		}
-		seen[f] = name
-	}
-}
-
-func TestFingerprintIgnoresWhatNodesAndTheDatabaseChange(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		c := aRequest()
-		c.At = time.Unix(0, rapid.Int64Range(0, 4e18).Draw(t, "at"))
-		cut := c
-		cut.At = Microseconds(c.At).In(time.FixedZone("", 3600))
-		if c.Fingerprint() != cut.Fingerprint() {
-			t.Fatalf("the fingerprints of %s and %s differ", c.At, cut.At)
-		}
-		p := Stamped(c, time.Now(), "a", "x")
-		q := Stamped(c, time.Now().Add(time.Hour), "b", "y")
-		if p.Fingerprint() != q.Fingerprint() {
-			t.Fatal("a stamp changed the fingerprint")
-		}
-	})
 }
 
 func TestValidateNamesTheField(t *testing.T) {

@@ -1,6 +1,8 @@
 package access
 
 import (
+	"strings"
+
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
@@ -47,6 +49,14 @@ func (a Actor) LateSender(employee string) punch.Sender {
 		sender.Subject = bearer.LateSender(sender.Subject, a.Person(), limited, a.Limit().Teams)
 	}
 	return sender
+}
+
+// LateTeams returns the teams to store with such a punch, one on each line. The subject has room for only a few of them.
+func (a Actor) LateTeams(employee string) string {
+	if a.Role != auth.Manager || a.Is(employee) || a.Reach(rights.MakeCorrection) == auth.Company {
+		return ""
+	}
+	return strings.Join(a.Limit().Teams, "\n")
 }
 
 // BackDates reports whether the actor is a manager who has sent someone else's punch long after its time.

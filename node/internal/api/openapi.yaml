@@ -4421,8 +4421,7 @@ paths:
       summary: Add a webhook
       description: |
         For owners and operators. The webhook gets the changes that happen from now on, each as a `WebhookDelivery`. The
-        response is 409 if the name is taken, if the company has 5 webhooks besides the operator's, or if the operator has
-        not finalized the upgrade.
+        response is 409 if the name is taken, or if the company has 5 webhooks besides the operator's.
       requestBody:
         required: true
         content:
@@ -5008,7 +5007,7 @@ components:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: |
             All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay` and
-            `limits`. Once the company has a punch, an entry can only be retired. `clock_in: near` needs a finalized upgrade.
+            `limits`. Once the company has a punch, an entry can only be retired.
         setup_done: {type: boolean}
         sign_off: {type: boolean, description: "Managers sign off each pay run. If the company has an owner, only owners and operators may change it."}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}
@@ -5680,7 +5679,7 @@ components:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
               zone: {type: string, description: "The employee's own time zone or her site's, if any."}
-              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several, once the upgrade is finalized."}
+              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several."}
               other_site: {type: boolean, description: The employee belongs to another site than the kiosk.}
               badges: {type: array, items: {$ref: "#/components/schemas/EmployeeID"}}
               code_keys: {$ref: "#/components/schemas/CodeKeys"}
@@ -5981,8 +5980,7 @@ components:
               flexible: {type: boolean}
         workplace:
           description: |
-            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates. Areas, and the
-            jobs of postings, are left out until the upgrade is finalized.
+            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates.
           allOf:
             - {$ref: "#/components/schemas/Workplace"}
             - type: object
@@ -6982,6 +6980,15 @@ components:
         settings: {type: array, items: {$ref: "#/components/schemas/Settings"}}
         schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
         holidays: {type: array, items: {$ref: "#/components/schemas/HolidayEntry"}}
+        upgrades:
+          type: array
+          description: The dates from which newer rules versions calculate the hours. Earlier dates have rules version 5.
+          items:
+            type: object
+            required: [rules_version, from]
+            properties:
+              rules_version: {type: integer}
+              from: {type: string, format: date}
         changed_at: {type: string, format: date-time, description: When the latest of these rules was saved.}
     SealedHours:
       type: object
@@ -8086,6 +8093,7 @@ components:
       properties:
         role: {type: string}
         subject: {type: string}
+        teams: {type: string, description: "The teams, one on each line, of a manager who is limited to them and has sent the punch late."}
     Durations:
       type: object
       required: [worked_seconds, break_seconds, automatic_break_seconds, target_seconds, late_seconds, early_seconds, overtime_daily_seconds, overtime_weekly_seconds]

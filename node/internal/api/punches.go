@@ -8,6 +8,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/tracing"
 )
@@ -79,6 +80,9 @@ func (a *API) recordOne(c *call, request punch.Request, at time.Time) (punch.Rec
 	p.Sender = c.by().Sender(request.Employee)
 	if at.Sub(p.PunchedAt()) > attendance.SentLateAfter {
 		p.Sender = c.by().LateSender(request.Employee)
+		if teams := c.by().LateTeams(request.Employee); teams != "" && a.store.Deployed().Allows(upgrade.SenderTeams) {
+			p.SenderTeams = teams
+		}
 	}
 	return a.deps.Recorder.Record(c.ctx, p)
 }

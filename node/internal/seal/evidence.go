@@ -143,12 +143,13 @@ func (v *Evidence) inputs(t *attendance.Timeline, from, to attendance.Date) (*St
 	return s, punches
 }
 
-// punch converts a punch for a statement. It drops the phone's location, which affects no hours and which an inspector must
-// not see.
+// punch converts a punch for a statement. It drops the phone's location and the sender's teams, which affect no hours and
+// which an inspector must not see.
 func (v *Evidence) punch(employee string, p attendance.Punch) Punch {
 	p.At = p.At.UTC()
 	p.ReceivedAt = p.ReceivedAt.UTC()
 	p.Place = punch.Place{}
+	p.SenderTeams = ""
 	return Punch{p, v.Badges[Owned{employee, p.ID}]}
 }
 

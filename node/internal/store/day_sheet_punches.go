@@ -40,7 +40,8 @@ JOIN punch_places AS l
     ON l.crdb_region = $1::text::crdb_internal_region AND l.company_id = u.company_id AND l.employee_id = u.employee_id
     AND l.day BETWEEN $4 AND $5`
 	selectPunches = `SELECT p.company_id, p.employee_id, p.punch_id, p.kind, p.punched_at, p.source, p.review, p.recorded_at,
-    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, '')`
+    p.received_at, coalesce(p.sender_role, ''), coalesce(p.sender_subject, ''), coalesce(p.job, ''), coalesce(p.place, ''),
+    coalesce(p.sender_teams, '')`
 	// punchesInRange reads the punches of the ids from $3 to $4. For a page of consecutive people this reads one key range for
 	// each day, instead of making a lookup for each id and day.
 	punchesInRange = selectPunches + ` FROM punches AS p
@@ -149,7 +150,7 @@ func (l *sheetLoader) queuePunchesOf(
 	)
 	targets := []any{
 		&k.company, &k.employee, &punchID, &kind, &p.At, &source, &p.Review, &recordedAt,
-		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject, &p.Job, &place,
+		&p.ReceivedAt, &p.SenderRole, &p.SenderSubject, &p.Job, &place, &p.SenderTeams,
 	}
 	latePlaces := make(map[punchKey]string)
 	take := func() error {

@@ -81,6 +81,9 @@ func outcomesOf(items []punch.Item, rows []*row) []punch.Outcome {
 	return outcomes
 }
 
+// noFingerprint fills a column that must have 16 bytes, and that only release 0.1 has compared.
+var noFingerprint = make([]byte, 16)
+
 // insertArgs returns the arrays of dml/insert.sql.
 func insertArgs(home string, rows []*row) []any {
 	n := len(rows)
@@ -105,6 +108,7 @@ func insertArgs(home string, rows []*row) []any {
 		fingerprint   = make([][]byte, n)
 		senderRole    = make([]*string, n)
 		senderSubject = make([]*string, n)
+		senderTeams   = make([]*string, n)
 		job           = make([]*string, n)
 		place         = make([]*string, n)
 	)
@@ -130,10 +134,12 @@ func insertArgs(home string, rows []*row) []any {
 		offset[i] = p.UTCOffset
 		late[i] = p.Late
 		review[i] = p.NeedsReview
-		digest := p.Fingerprint()
-		fingerprint[i] = digest[:]
+		fingerprint[i] = noFingerprint
 		senderRole[i] = nilIfEmpty(p.Sender.Role)
 		senderSubject[i] = nilIfEmpty(p.Sender.Subject)
+		if p.SenderTeams != "" {
+			senderTeams[i] = &p.SenderTeams
+		}
 		if p.Job != "" || p.Place.Verdict != "" { // most punches have neither, and optional allocates
 			job[i] = nilIfEmpty(p.Job)
 			place[i] = nilIfEmpty(p.Place.String())
@@ -142,7 +148,7 @@ func insertArgs(home string, rows []*row) []any {
 	return []any{
 		home, company, day, employee, id, epoch,
 		kind, deviceAt, punchedAt, receivedAt, zone, offset,
-		entry, source, note, late, review, traceID, fingerprint, senderRole, senderSubject, job, place,
+		entry, source, note, late, review, traceID, fingerprint, senderRole, senderSubject, job, place, senderTeams,
 	}
 }
 

@@ -20,6 +20,9 @@ func OnlyImported(d *attendance.Day, team string) bool {
 	late := slices.DeleteFunc(stampsOf(d), func(s *attendance.Stamp) bool { return s == nil || s.SentLateAt.IsZero() })
 	return len(late) > 0 && !slices.ContainsFunc(late, func(s *attendance.Stamp) bool {
 		credential, coversTeam := bearer.CutLimit(s.Sender.Subject, team)
+		if s.Sender.Teams != "" { // the subject may have only the first of them
+			coversTeam = team != "" && slices.Contains(strings.Split(s.Sender.Teams, "\n"), team)
+		}
 		return !coversTeam || s.Sender.Role == "employee" || namesHer(credential, d.Employee) || namesHer(s.Sender.Subject, d.Employee)
 	})
 }

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,11 @@ import (
 func TestOnlyAnotherPersonsLatePunchesCountAsImported(t *testing.T) {
 	late := func(role, subject string) *attendance.Stamp {
 		return &attendance.Stamp{Sender: attendance.Sender{Role: role, Subject: subject}, SentLateAt: time.Unix(1, 0)}
+	}
+	withTeams := func(teams string) *attendance.Stamp {
+		stamp := late("manager", bearer.LateSender("tom", "tom", true, []string{strings.Repeat("x", 88), "blue"}))
+		stamp.Sender.Teams = teams
+		return stamp
 	}
 	for name, c := range map[string]struct {
 		out  *attendance.Stamp
@@ -27,6 +33,8 @@ func TestOnlyAnotherPersonsLatePunchesCountAsImported(t *testing.T) {
 		"her team's manager":  {late("manager", bearer.LateSender("tom", "tom", true, []string{"red", "blue"})), true},
 		"another team's":      {late("manager", bearer.LateSender("tom", "tom", true, []string{"red"})), false},
 		"a site's manager":    {late("manager", bearer.LateSender("tom", "tom", true, nil)), false},
+		"the sixth team":      {withTeams("Front of house\nKitchen\nblue"), true},
+		"a part of a team":    {withTeams("blue bar\nred"), false},
 		"an imitated limit":   {late("manager", bearer.LateSender(`tom (for ["blue"])`, "tom", true, []string{"red"})), false},
 		"her work account":    {late("manager", bearer.LateSender("idp|7", "anna", false, nil)), false},
 		"another's account":   {late("manager", bearer.LateSender("idp|8", "mia", false, nil)), true},

@@ -15,7 +15,7 @@ type Feature string
 // The features.
 const (
 	CorrectedRules Feature = "corrected_rules"
-	SenderLimit    Feature = "sender_limit"
+	SenderTeams    Feature = "sender_teams"
 )
 
 // Row says what a feature adds to what PreviousRelease knows.
@@ -34,8 +34,14 @@ type Row struct {
 // Table lists everything that waits for the Newest version. Tests fail for a route, a member or a column that is neither known
 // to PreviousRelease nor listed here. The next release empties the table, and deletes the conditions that name its features.
 var Table = []Row{
-	{Feature: CorrectedRules, Members: []string{RecordDocument}},
-	{Feature: SenderLimit, Columns: []string{"punches.sender_limit"}},
+	{Feature: CorrectedRules, Members: []string{RecordDocument, "statements.rules.upgrades"}},
+	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
+}
+
+// senderTeamsInDays are the places where a day repeats the column. They are empty as long as the column is.
+var senderTeamsInDays = []string{
+	"days.sessions.in.sender.teams", "days.sessions.out.sender.teams", "days.breaks.from.sender.teams", "days.breaks.to.sender.teams",
+	"days.switches.sender.teams", "days.unpaired.sender.teams",
 }
 
 // Allows reports whether a deployment of this version may use a feature.

@@ -438,6 +438,7 @@ components:
       properties:
         role: {type: string}
         subject: {type: string}
+        teams: {type: string, description: "The teams, one on each line, of a manager who is limited to them and has sent the punch late."}
     Durations:
       type: object
       required: [worked_seconds, break_seconds, automatic_break_seconds, target_seconds, late_seconds, early_seconds, overtime_daily_seconds, overtime_weekly_seconds]

@@ -350,7 +350,7 @@ components:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: |
             All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay` and
-            `limits`. Once the company has a punch, an entry can only be retired. `clock_in: near` needs a finalized upgrade.
+            `limits`. Once the company has a punch, an entry can only be retired.
         setup_done: {type: boolean}
         sign_off: {type: boolean, description: "Managers sign off each pay run. If the company has an owner, only owners and operators may change it."}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}

@@ -123,7 +123,7 @@ components:
               employee: {$ref: "#/components/schemas/EmployeeID"}
               name: {type: string}
               zone: {type: string, description: "The employee's own time zone or her site's, if any."}
-              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several, once the upgrade is finalized."}
+              jobs: {type: array, items: {type: string}, description: "Her jobs if she has several."}
               other_site: {type: boolean, description: The employee belongs to another site than the kiosk.}
               badges: {type: array, items: {$ref: "#/components/schemas/EmployeeID"}}
               code_keys: {$ref: "#/components/schemas/CodeKeys"}

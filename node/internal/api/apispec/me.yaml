@@ -185,8 +185,7 @@ components:
               flexible: {type: boolean}
         workplace:
           description: |
-            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates. Areas, and the
-            jobs of postings, are left out until the upgrade is finalized.
+            Comes with `plan`: the company's jobs, and the employee's sites and postings on those dates.
           allOf:
             - {$ref: "#/components/schemas/Workplace"}
             - type: object

@@ -430,6 +430,15 @@ components:
         settings: {type: array, items: {$ref: "#/components/schemas/Settings"}}
         schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
         holidays: {type: array, items: {$ref: "#/components/schemas/HolidayEntry"}}
+        upgrades:
+          type: array
+          description: The dates from which newer rules versions calculate the hours. Earlier dates have rules version 5.
+          items:
+            type: object
+            required: [rules_version, from]
+            properties:
+              rules_version: {type: integer}
+              from: {type: string, format: date}
         changed_at: {type: string, format: date-time, description: When the latest of these rules was saved.}
     SealedHours:
       type: object

@@ -23,8 +23,7 @@ paths:
       summary: Add a webhook
       description: |
         For owners and operators. The webhook gets the changes that happen from now on, each as a `WebhookDelivery`. The
-        response is 409 if the name is taken, if the company has 5 webhooks besides the operator's, or if the operator has
-        not finalized the upgrade.
+        response is 409 if the name is taken, or if the company has 5 webhooks besides the operator's.
       requestBody:
         required: true
         content:

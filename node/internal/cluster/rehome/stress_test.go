@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -295,14 +294,15 @@ func TestPunchesWhileCompaniesMove(t *testing.T) {
 func (s *testStore) audit(h *history, company, home string) {
 	s.t.Helper()
 	type stored struct {
-		Region, Employee string
-		ID               [16]byte
-		Fingerprint      []byte
-		RecordedAt       time.Time
-		TraceID          string
+		Region, Employee   string
+		ID                 [16]byte
+		Kind, Source, Note string
+		PunchedAt          time.Time
+		RecordedAt         time.Time
+		TraceID            string
 	}
-	rows, err := s.admin.Query(s.ctx, `SELECT crdb_region::text, employee_id, punch_id, fingerprint, recorded_at, trace_id
-		FROM punches WHERE company_id = $1`, company)
+	rows, err := s.admin.Query(s.ctx, `SELECT crdb_region::text, employee_id, punch_id, kind, coalesce(source, ''), coalesce(note, ''),
+		punched_at, recorded_at, trace_id FROM punches WHERE company_id = $1`, company)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -316,14 +316,15 @@ func (s *testStore) audit(h *history, company, home string) {
 		byKey[k] = append(byKey[k], r)
 	}
 	for _, p := range h.all {
-		key, digest := p.item.Key(), p.item.Fingerprint()
+		key := p.item.Key()
 		there := byKey[key]
 		delete(byKey, key)
 		switch {
 		case len(there) == 0 && p.receipt == nil: // never acknowledged and not stored
 		case len(there) != 1:
 			s.t.Errorf("punch %s has %d rows: %+v", key.ID, len(there), there)
-		case there[0].Region != home || !slices.Equal(there[0].Fingerprint, digest[:]):
+		case there[0].Region != home || there[0].Kind != string(p.item.Kind) || !there[0].PunchedAt.Equal(p.item.PunchedAt()) ||
+			there[0].Source != p.item.Source || there[0].Note != p.item.Note:
 			s.t.Errorf("punch %s: %+v, want it in %s as it was sent", key.ID, there[0], home)
 		case p.receipt != nil && (!there[0].RecordedAt.Equal(p.receipt.RecordedAt) || there[0].TraceID != p.receipt.TraceID):
 			s.t.Errorf("punch %s: %+v, and its receipt is %+v", key.ID, there[0], p.receipt)

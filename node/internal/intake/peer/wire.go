@@ -18,7 +18,7 @@ func toWire(it *punch.Item, now, callEnds time.Time) *peerpb.Item {
 		ReceivedAt: it.ReceivedAt.UnixMicro(), EntryRegion: it.EntryRegion, TraceId: it.TraceID, Late: it.Late, Review: it.NeedsReview,
 		HomeRegion: it.HomeRegion, Epoch: it.Epoch, Zone: it.Zone, UtcOffset: it.UTCOffset,
 		Outbox: punch.FromOutbox(it.Ctx), SenderRole: it.Sender.Role, SenderSubject: it.Sender.Subject,
-		Job: it.Job, Place: it.Place.String(),
+		SenderTeams: it.SenderTeams, Job: it.Job, Place: it.Place.String(),
 	}
 	if !it.At.IsZero() {
 		at := it.At.UnixMicro()
@@ -47,7 +47,7 @@ func fromWire(ctx context.Context, w *peerpb.Item) (punch.Item, context.CancelFu
 		Job: w.GetJob(), Place: punch.ParsePlace(w.GetPlace()),
 		ReceivedAt: time.UnixMicro(w.GetReceivedAt()).UTC(), EntryRegion: w.GetEntryRegion(), TraceID: w.GetTraceId(),
 		Late: w.GetLate(), NeedsReview: w.GetReview(),
-		Sender:     punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()},
+		Sender: punch.Sender{Role: w.GetSenderRole(), Subject: w.GetSenderSubject()}, SenderTeams: w.GetSenderTeams(),
 		HomeRegion: w.GetHomeRegion(), Epoch: w.GetEpoch(), Zone: w.GetZone(), UTCOffset: w.GetUtcOffset(),
 	}
 	if len(w.GetId()) == len(p.ID) {

@@ -4,13 +4,13 @@
 INSERT INTO punches (
     crdb_region, company_id, day, employee_id, punch_id,
     kind, device_at, punched_at, received_at, recorded_at, zone, utc_offset,
-    entry_region, source, note, late, review, trace_id, fingerprint, sender_role, sender_subject, job, place,
+    entry_region, source, note, late, review, trace_id, fingerprint, sender_role, sender_subject, job, place, sender_teams,
     home_region
 )
 SELECT
     $2::text::crdb_internal_region, company_id, day, employee_id, punch_id,
     kind, device_at, punched_at, received_at, recorded_at, zone, utc_offset,
-    entry_region, source, note, late, review, trace_id, fingerprint, sender_role, sender_subject, job, place,
+    entry_region, source, note, late, review, trace_id, fingerprint, sender_role, sender_subject, job, place, sender_teams,
     coalesce(home_region, crdb_region::text)
 FROM punches
 WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $3

@@ -9,10 +9,10 @@ WHERE old.crdb_region = $1::text::crdb_internal_region AND old.company_id = $3
     AND (
         p.kind, p.device_at, p.punched_at, p.received_at, p.recorded_at, p.zone, p.utc_offset,
         p.entry_region, p.source, p.note, p.late, p.review, p.trace_id, p.fingerprint, p.sender_role, p.sender_subject,
-        p.job, p.place, coalesce(p.home_region, p.crdb_region::text)
+        p.job, p.place, p.sender_teams, coalesce(p.home_region, p.crdb_region::text)
     ) IS DISTINCT FROM (
         old.kind, old.device_at, old.punched_at, old.received_at, old.recorded_at, old.zone, old.utc_offset,
         old.entry_region, old.source, old.note, old.late, old.review, old.trace_id, old.fingerprint, old.sender_role, old.sender_subject,
-        old.job, old.place, coalesce(old.home_region, old.crdb_region::text)
+        old.job, old.place, old.sender_teams, coalesce(old.home_region, old.crdb_region::text)
     )
 LIMIT 10

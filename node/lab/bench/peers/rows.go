@@ -26,15 +26,16 @@ type event struct {
 	Note        *string
 	Late        bool
 	NeedsReview bool
-	Fingerprint []byte
 }
 
+// noFingerprint is what the product stores in that column.
+var noFingerprint = make([]byte, 16)
+
 func newEvent(p *punch.Punch) *event {
-	fingerprint := p.Fingerprint()
 	e := &event{
 		Region: p.HomeRegion, Company: p.Company, Employee: p.Employee, ID: p.ID, Kind: p.Kind,
 		PunchedAt: p.PunchedAt(), ReceivedAt: p.ReceivedAt, Zone: p.Zone, UTCOffset: p.UTCOffset, EntryRegion: p.EntryRegion,
-		Late: p.Late, NeedsReview: p.NeedsReview, Fingerprint: fingerprint[:],
+		Late: p.Late, NeedsReview: p.NeedsReview,
 	}
 	if !p.At.IsZero() {
 		e.DeviceAt = &p.At
@@ -100,7 +101,7 @@ func insert(ctx context.Context, pool *pgxpool.Pool, events []event) error {
 		deviceAt[i] = e.DeviceAt
 		id[i] = e.ID
 		offset[i] = e.UTCOffset
-		fingerprint[i] = e.Fingerprint
+		fingerprint[i] = noFingerprint
 		late[i] = e.Late
 		review[i] = e.NeedsReview
 	}

@@ -157,6 +157,7 @@ type Item struct {
 	// The holder of the credential that the entry node verified.
 	SenderRole    string `protobuf:"bytes,100,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"`
 	SenderSubject string `protobuf:"bytes,101,opt,name=sender_subject,json=senderSubject,proto3" json:"sender_subject,omitempty"`
+	SenderTeams   string `protobuf:"bytes,102,opt,name=sender_teams,json=senderTeams,proto3" json:"sender_teams,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -355,6 +356,13 @@ func (x *Item) GetSenderRole() string {
 func (x *Item) GetSenderSubject() string {
 	if x != nil {
 		return x.SenderSubject
+	}
+	return ""
+}
+
+func (x *Item) GetSenderTeams() string {
+	if x != nil {
+		return x.SenderTeams
 	}
 	return ""
 }
@@ -884,7 +892,7 @@ const file_peer_proto_rawDesc = "" +
 	"\x05items\x18\x01 \x03(\v2\x18.punchclock.peer.v1.ItemR\x05items\"m\n" +
 	"\x0eRecordResponse\x124\n" +
 	"\aresults\x18\x01 \x03(\v2\x1a.punchclock.peer.v1.ResultR\aresults\x12%\n" +
-	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\x8e\x05\n" +
+	"\x0ehandled_micros\x18\x02 \x01(\x03R\rhandledMicros\"\xb1\x05\n" +
 	"\x04Item\x12\x18\n" +
 	"\acompany\x18\x01 \x01(\tR\acompany\x12\x1a\n" +
 	"\bemployee\x18\x02 \x01(\tR\bemployee\x12\x0e\n" +
@@ -916,7 +924,8 @@ const file_peer_proto_rawDesc = "" +
 	"\x05place\x18\x16 \x01(\tR\x05place\x12\x1f\n" +
 	"\vsender_role\x18d \x01(\tR\n" +
 	"senderRole\x12%\n" +
-	"\x0esender_subject\x18e \x01(\tR\rsenderSubjectB\x05\n" +
+	"\x0esender_subject\x18e \x01(\tR\rsenderSubject\x12!\n" +
+	"\fsender_teams\x18f \x01(\tR\vsenderTeamsB\x05\n" +
 	"\x03_at\"\xf1\x01\n" +
 	"\x06Result\x12\x1f\n" +
 	"\vrecorded_at\x18\x01 \x01(\x03R\n" +
