@@ -62,10 +62,6 @@ func TestOperationsRunFromTopToBottom(t *testing.T) {
 	// Drills start clusters of their own, and the release test follows the page on containers in a sandbox.
 	pages = slices.DeleteFunc(pages, func(p string) bool { return slices.Contains([]string{"drills.md", "containers.md"}, filepath.Base(p)) })
 	for _, page := range append([]string{"../RUNBOOK.md"}, pages...) {
-		if filepath.Base(page) == "upgrade.md" {
-			// Earlier pages have paused the sweep and brought in a company, whose missing day the check of all companies would list.
-			w.run(t, "", "punchclock degrade 0 && punchclock attendance rebuild shop --from DATE")
-		}
 		for _, command := range shellCommands(textToWalk(t, page), page == "../RUNBOOK.md") {
 			if why := reasonNotToRun(command); why != "" {
 				left[why]++
