@@ -38,6 +38,9 @@ type Config struct {
 	// NoFsync lets a single PostgreSQL server acknowledge commits before they are on the disk. That is faster, and loses
 	// data only if the machine itself fails. Nodes warn about it.
 	NoFsync bool
+	// SocketDir is a folder in which a single PostgreSQL server also listens on a socket, as on one machine. Its account must be able to
+	// write there. Default: no socket.
+	SocketDir string
 	// JWKS is the file or URL of the keys that sign the callers' tokens. The nodes run with --development, so they
 	// accept development keys.
 	JWKS string

@@ -12,8 +12,8 @@ import (
 	"syscall"
 )
 
-// hostBased accepts every user with a certificate of that name.
-const hostBased = "hostssl all all all cert\n"
+// hostBased accepts every user with a certificate of that name, and anybody on the socket of Config.SocketDir.
+const hostBased = "hostssl all all all cert\nlocal all all trust\n"
 
 // postgresHosts makes an empty data folder and plans a server on it.
 func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
@@ -60,7 +60,7 @@ func (d *Database) postgresHosts(ctx context.Context) ([]*host, error) {
 	if err := d.givePostgresKey(data, credential); err != nil {
 		return nil, err
 	}
-	c.args, err = postgresArgs(data, addrs[0])
+	c.args, err = postgresArgs(data, addrs[0], d.cfg.SocketDir)
 	if d.cfg.NoFsync {
 		c.args = append(c.args, noFsyncArgs...)
 	}
@@ -120,7 +120,7 @@ func copyFor(credential *syscall.Credential, to, from string) error {
 // nothing. Such a server usually takes the connections of several test packages at once.
 var noFsyncArgs = []string{"-c", "fsync=off", "-c", "full_page_writes=off", "-c", "max_connections=600"}
 
-func postgresArgs(data, addr string) ([]string, error) {
+func postgresArgs(data, addr, socketDir string) ([]string, error) {
 	ip, port, err := net.SplitHostPort(addr)
 	if err != nil {
 		return nil, err
@@ -128,9 +128,9 @@ func postgresArgs(data, addr string) ([]string, error) {
 	args := []string{"-D", data}
 	for _, setting := range []string{
 		"listen_addresses=" + ip, "port=" + port,
-		"unix_socket_directories=",     // the path in a temporary folder may be too long for a socket
-		"max_connections=300",          // six nodes with 4 per home and 4 to read, tests, and people
-		"ssl=on", "ssl_ca_file=ca.crt", // server.crt and server.key are the defaults
+		"unix_socket_directories=" + socketDir, // none by default, because the path in a temporary folder may be too long for a socket
+		"max_connections=300",                  // six nodes with 4 per home and 4 to read, tests, and people
+		"ssl=on", "ssl_ca_file=ca.crt",         // server.crt and server.key are the defaults
 		"fsync=on", "timezone=UTC", "log_timezone=UTC",
 	} {
 		args = append(args, "-c", setting)
