@@ -104,7 +104,8 @@ func (c *backupRestoreCommand) afterLoad(ctx context.Context, out io.Writer, m f
 	if err != nil {
 		return err
 	}
-	migrated, err := store.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler))
+	// No node can have used the database, which this command has just loaded.
+	migrated, err := store.Migration{URL: url, Log: slog.New(slog.DiscardHandler), NodesStopped: true}.Run(ctx)
 	switch {
 	case err != nil:
 		return err

@@ -26,6 +26,10 @@ const (
 const usedSQL = `SELECT EXISTS (SELECT 1 FROM companies) OR EXISTS (SELECT 1 FROM information_schema.table_privileges
 	WHERE table_schema = 'public' AND table_name = 'punches' AND lower(grantee) = $1)`
 
+// justRestoredSQL recognises a restore as markRestored does. No node can use such a database before a migration has granted its privileges.
+const justRestoredSQL = `SELECT pg_get_userbyid(c.relowner) <> $1 FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = c.relnamespace
+	WHERE n.nspname = 'public' AND c.relname = 'companies'`
+
 // checkOrigin sets found, and refuses an older release's database while its nodes may be running. It keeps the result of an earlier
 // attempt of the same migration, which may have changed the schema since.
 func (m Migration) checkOrigin(ctx context.Context, conn *pgx.Conn, schema int64, found *origin) error {
@@ -38,12 +42,18 @@ func (m Migration) checkOrigin(ctx context.Context, conn *pgx.Conn, schema int64
 			return fmt.Errorf("find out whether the database is in use: %w", err)
 		}
 	}
+	stopped := m.NodesStopped
+	if used && !stopped && schema < upgrade.PreviousSchema {
+		if err := conn.QueryRow(ctx, justRestoredSQL, MigratorRole).Scan(&stopped); err != nil {
+			return fmt.Errorf("find out whether the database was restored: %w", err)
+		}
+	}
 	switch {
 	case !used:
 		*found = unused
 	case schema >= upgrade.PreviousSchema:
 		*found = recentRelease
-	case m.NodesStopped:
+	case stopped:
 		*found = olderRelease
 	default:
 		return fmt.Errorf("the database has schema %d, which is older than that of release %[2]s, and only nodes of %[2]s can run beside "+
