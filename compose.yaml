@@ -9,6 +9,25 @@ x-punchclock: &punchclock
       PROGRAM: ${CLOCK_IMAGE:-source}
   pull_policy: build  # so that `docker compose up` after `git pull` runs the new version
 
+# The services that make backups.
+x-backups: &backups
+  user: root
+  environment:
+    TZ: ${CLOCK_TIME_ZONE:-UTC}
+    BACKUP_FOLDER: /backups
+    BACKUP_COPY: ${BACKUP_COPY:+/copies}
+    BACKUP_KEEP_DAYS: ${BACKUP_KEEP_DAYS:-30}
+    BACKUP_RECIPIENTS: ${BACKUP_RECIPIENTS:-}
+  network_mode: none
+  volumes:
+    - settings:/etc/punchclock
+    - socket:/var/run/postgresql
+    # These are folders of the host, so `docker compose down --volumes` keeps them.
+    - ${BACKUP_FOLDER:-./backups}:/backups
+    - ${BACKUP_COPY:-${BACKUP_FOLDER:-./backups}}:/copies
+  depends_on:
+    database: {condition: service_healthy}
+
 services:
   database:
     image: postgres:17-trixie
@@ -35,19 +54,11 @@ services:
     stop_grace_period: 90s
     restart: unless-stopped
 
-  # Creates what is missing, migrates the database, and exits.
+  # Creates what is missing, migrates the database after a backup, and exits. `docker compose up` removes every outdated container
+  # before it starts any, so an upgrade first runs this service alone, which leaves the old node serving if the backup fails.
   setup:
-    <<: *punchclock
+    <<: [*punchclock, *backups]
     command: [init, "${CLOCK_DOMAIN:-localhost}", "--container=${CLOCK_PORT:-127.0.0.1:8080}"]
-    user: root
-    environment:
-      TZ: ${CLOCK_TIME_ZONE:-UTC}
-    network_mode: none
-    volumes:
-      - settings:/etc/punchclock
-      - socket:/var/run/postgresql
-    depends_on:
-      database: {condition: service_healthy}
 
   node:
     <<: *punchclock
@@ -74,30 +85,14 @@ services:
 
   # Also runs an operator's commands. It does not wait for setup, because a restore needs an empty database.
   backup:
-    <<: *punchclock
+    <<: [*punchclock, *backups]
     command: [backup, serve]
-    user: root
-    environment:
-      TZ: ${CLOCK_TIME_ZONE:-UTC}
-      BACKUP_FOLDER: /backups
-      BACKUP_COPY: ${BACKUP_COPY:+/copies}
-      BACKUP_KEEP_DAYS: ${BACKUP_KEEP_DAYS:-30}
-      BACKUP_RECIPIENTS: ${BACKUP_RECIPIENTS:-}
-    network_mode: none
-    volumes:
-      - settings:/etc/punchclock
-      - socket:/var/run/postgresql
-      # These are folders of the host, so `docker compose down --volumes` keeps them.
-      - ${BACKUP_FOLDER:-./backups}:/backups
-      - ${BACKUP_COPY:-${BACKUP_FOLDER:-./backups}}:/copies
     healthcheck:
       # It is unhealthy if it has backups, but none of the last 12 hours. A backup from the future does not count, and
       # neither does one that is marked as superseded: xargs fails if a recent backup has no mark.
       test: [CMD, sh, -c, "! ls /backups/*.dump* >/dev/null 2>&1 || ! find /backups -name '*.dump*' -mmin -720 ! -newermt '+1 hour' | sed 's/[.]dump.*/.superseded/' | xargs -I{} test -e {}"]
       interval: 15s
       start_period: 15m
-    depends_on:
-      database: {condition: service_healthy}
     restart: unless-stopped
 
 volumes:

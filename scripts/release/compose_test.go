@@ -15,12 +15,21 @@ type host struct {
 	clone, programs string
 }
 
-func newHost(t *testing.T) *host {
+// publishedImage returns what the sandbox takes for the name of an image with this program.
+func publishedImage(t *testing.T, program string) string {
+	t.Helper()
+	root := t.TempDir()
+	run(t, "install", "-D", program, filepath.Join(root, "usr/bin/punchclock"))
+	return root
+}
+
+// newHost builds the image once, with a line in .env.
+func newHost(t *testing.T, setting string) *host {
 	h := &host{site: newNetwork(t), clone: t.TempDir(), programs: t.TempDir()}
 	run(t, "go", "build", "-o", filepath.Join(h.programs, "docker"), "./sandbox")
 	run(t, "sh", "-ec", `cd ../..; git ls-files -z --cached --others --exclude-standard | xargs -0 cp --parents --no-dereference --target-directory "$0"`, h.clone)
 	// Debian and Go's modules are fetched only outside the site's network.
-	h.shell("/proc/self/ns/net", "docker compose run --rm backup version; docker compose down -v")
+	h.shell("/proc/self/ns/net", "echo '"+setting+"' >.env; docker compose run --rm backup version; docker compose down -v")
 	t.Cleanup(func() { h.do("docker compose logs; docker compose down") })
 	return h
 }
@@ -47,10 +56,9 @@ func (h *host) query(sql string) string {
 }
 
 func TestComposeFromTheFirstStartToARestore(t *testing.T) {
-	h := newHost(t)
+	h := newHost(t, "CLOCK_IMAGE=source")
 	const page = "containers.md"
-	published := t.TempDir()
-	run(t, "install", "-D", one(t, "punchclock-linux-"+runtime.GOARCH), filepath.Join(published, "usr/bin/punchclock"))
+	published := publishedImage(t, one(t, "punchclock-linux-"+runtime.GOARCH))
 	h.do("echo CLOCK_IMAGE=" + published + " >.env; docker compose up -d")
 	link := find(t, `(http://localhost:8080/board#code=\S+)`, h.do("docker compose up -d; docker compose logs")) // nobody has signed in yet
 	if open := h.query(`SELECT count(*) FROM sessions WHERE ends_at > now()`); open != "1" {
@@ -97,4 +105,50 @@ func TestComposeFromTheFirstStartToARestore(t *testing.T) {
 	// Behind a proxy the node has the domain in its links, and still speaks plain HTTP.
 	find(t, `(https://clock.example.com/board)`, h.do(`echo CLOCK_DOMAIN=clock.example.com >.env; docker compose up -d; docker compose logs
 		curl --fail --silent --noproxy '*' --output /dev/null http://127.0.0.1:8080/`))
+}
+
+// wantRunning checks the version in the node's container.
+func (h *host) wantRunning(version string) {
+	h.Helper()
+	if got := find(h.T, `punchclock +(\S+)`, h.do("docker compose exec node punchclock version")); got != version {
+		h.Fatalf("the node runs %s, want %s", got, version)
+	}
+}
+
+func TestComposeUpgradesAndRollsBack(t *testing.T) {
+	const page, schema = "containers.md", `SELECT max(version_id) FROM goose_db_version`
+	newImage := "CLOCK_IMAGE=" + publishedImage(t, one(t, "punchclock-linux-"+runtime.GOARCH))
+	h := newHost(t, newImage)
+	oldImage := "CLOCK_IMAGE=" + publishedImage(t, filepath.Join(buildPrevious(t), "punchclock-linux-"+runtime.GOARCH))
+	oldFile := run(t, "git", "show", previousCommit(t)+":compose.yaml")
+	must(t, os.WriteFile(filepath.Join(h.clone, "old.yaml"), []byte(oldFile), 0o600))
+	h.do("cp compose.yaml new.yaml")
+	// These stand for git's commands.
+	checkOutOld := "cp old.yaml compose.yaml; echo " + oldImage + " >.env"
+	checkOutNew := "cp new.yaml compose.yaml; echo " + newImage + " >.env"
+
+	p := h.phone("http://localhost:8080")
+	p.signIn(find(t, `(http://localhost:8080/board#code=\S+)`, h.do(checkOutOld+"; docker compose up -d; docker compose logs")))
+	p.clock("in")
+	oldSchema := h.query(schema)
+
+	withWrongSetting := strings.Replace(blocks(t, page, "Upgrade", 1)[0], "git pull", checkOutNew+"; echo BACKUP_KEEP_DAYS=always >>.env", 1)
+	said := h.do("! (" + withWrongSetting + ")")
+	h.wantRunning(previousVersion)
+	if got := h.query(schema); got != oldSchema {
+		t.Fatalf("after a failed backup the schema is %s, want still %s", got, oldSchema)
+	}
+	p.clock("out")
+
+	said = h.do(checkOutNew + "\n" + find(t, `(?s)BACKUP_KEEP_DAYS.*continue the upgrade with:\s+([^\n]+)`, said))
+	find(t, `(/backups/\S+: 2 punches, restored and compared)`, said)
+	h.wantRunning(newVersion(t))
+	p.clock("in")
+
+	h.do(strings.Replace(blocks(t, page, "Roll back", 1)[0], "git checkout OLD", checkOutOld, 1))
+	h.wantRunning(previousVersion)
+	p.clock("out")
+	if got := h.query(`SELECT count(*) FROM punches`); got != "4" {
+		t.Errorf("the database has %s punches, want 4", got)
+	}
 }

@@ -83,28 +83,35 @@ type dumping struct {
 }
 
 func (d *dumping) backUpPostgres(ctx context.Context, out io.Writer, settingsFile string) error {
-	cfg, err := backupConfig()
+	url, err := d.url()
 	if err != nil {
 		return err
+	}
+	besideSettings := firstrun.FolderOf(settingsFile)
+	job, err := newBackupJob(ctx, out, url, cmp.Or(d.Folder, besideSettings))
+	if err != nil {
+		return err
+	}
+	return job.Run(ctx)
+}
+
+// newBackupJob prepares a backup with this user's backup settings. settings is the folder of settings to include, and may be empty.
+func newBackupJob(ctx context.Context, out io.Writer, url, settings string) (*pgbackup.Job, error) {
+	cfg, err := backupConfig()
+	if err != nil {
+		return nil, err
 	}
 	// A folder that a variable names may be the mount point of a missing disk.
 	if os.Getenv("BACKUP_FOLDER") == "" && strings.HasSuffix(cfg.Folder, "/punchclock-backup") {
 		if err := os.MkdirAll(cfg.Folder, 0o700); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	besideSettings := firstrun.FolderOf(settingsFile)
-	if folder := cmp.Or(d.Folder, besideSettings); folder != "" {
-		// The database is backed up even if this fails.
-		if err := cfg.Collect(folder, pgbackup.DefaultsFile, warnOfBackup); err != nil {
-			warnOfBackup(err)
-		}
-	}
-	server, err := d.postgres(ctx)
+	server, err := findServer(ctx, url)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return (&pgbackup.Job{Config: cfg, Server: server, Out: out, Warn: warnOfBackup}).Run(ctx)
+	return &pgbackup.Job{Config: cfg, Server: server, Settings: settings, Out: out, Warn: warnOfBackup}, nil
 }
 
 // runForScript does the two jobs of scripts/release/files/backup-postgres. That script reads only its environment, and connects

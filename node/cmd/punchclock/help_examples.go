@@ -61,6 +61,7 @@ var examples = map[string]string{ //nolint:gosec // the examples name files with
 	"node":                 `--settings=node.yaml`,
 	"migrate":              `--database-url-file=migrator.url`,
 	"upgrade status":       ``,
+	"upgrade install":      ``,
 	"upgrade check":        `--to=0.7`,
 	"upgrade finalize":     ``,
 	"upgrade hold":         ``,

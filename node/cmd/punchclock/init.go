@@ -64,7 +64,7 @@ func (c *initCommand) runTrial(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	return firstrun.RunTrial(ctx, c.Trial, func(ctx context.Context) error {
-		return c.setUp(ctx, out, firstrun.Machine{Folder: c.Trial})
+		return c.setUp(ctx, out, firstrun.Machine{Folder: c.Trial, Trial: true})
 	})
 }
 
@@ -206,8 +206,6 @@ func plannedNode(m firstrun.Machine, planned, given firstrun.Settings) (*nodeCom
 
 // prepare sets up the database, and returns the text with the owner's link. again is true if init has run before.
 func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Machine, cfg *config.Node, again bool) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
-	defer cancel()
 	machineZone := firstrun.Zone()
 	company := store.Company{ID: c.Company, Name: c.Company, HomeRegion: cfg.Region, TimeZone: cmp.Or(c.TimeZone, machineZone)}
 	d := database{DB: cfg.DB, Insecure: cfg.Insecure}
@@ -216,22 +214,15 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 		return "", err
 	}
 
-	migrated, err := m.PrepareDatabase(ctx, url, cfg.Region)
-	if err != nil {
+	if err := c.migrate(ctx, out, m, url, cfg.Region, again); err != nil {
 		return "", err
-	}
-	printTakenOver(out, migrated.TakenOver)
-	if migrated.Restored != "" {
-		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.")
-		fmt.Fprintln(out, "Access that was ended after the backup works again, so review it first. Webhooks wait for the command below.")
-		fmt.Fprintf(out, "Recreate any company that is newer than the backup, then run:\n\n  %s company complete\n\n", withSettings(m))
 	}
 
-	db, err := d.open(ctx, 0)
+	ctx, db, done, err := d.begin(ctx)
 	if err != nil {
 		return "", err
 	}
-	defer db.Close()
+	defer done()
 	if company, err = firstrun.EnsureCompany(ctx, db, access.Operator(account()), company); err != nil {
 		return "", err
 	}
@@ -242,7 +233,7 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 	origin := cmp.Or(strings.TrimSuffix(cfg.Public.URL, "/"), "http://"+cfg.Public.Addr)
 	// A container's log is kept, and is read by more people than the owner.
 	if m.Container && c.Owner == "" {
-		if done, err := firstrun.OwnerHasSignedIn(ctx, db, &company); done || err != nil {
+		if signedIn, err := firstrun.OwnerHasSignedIn(ctx, db, &company); signedIn || err != nil {
 			return fmt.Sprintf("Punchclock is at %s/board. If the first owner is locked out, run:\n\n  %s enrol owner %s owner\n\n",
 				origin, withSettings(m), company.ID), err
 		}
@@ -264,6 +255,25 @@ func (c *initCommand) prepare(ctx context.Context, out io.Writer, m firstrun.Mac
 
 	code, err := firstrun.Invite(ctx, db, access.Operator(account()), company.ID, owner, 24*time.Hour)
 	return fmt.Sprintf("Open this link to sign in as the owner. It works once, within 24 hours:\n\n  %s/board#code=%s\n\n", origin, code), err
+}
+
+// migrate creates or upgrades the database. It has no time limit of its own, because each migration has one.
+func (c *initCommand) migrate(ctx context.Context, out io.Writer, m firstrun.Machine, url, region string, again bool) error {
+	migrated, err := newUpgrade(out, m, resumeInit(m)).PrepareDatabase(ctx, url, region)
+	if err != nil {
+		return err
+	}
+	printTakenOver(out, migrated.TakenOver)
+	if migrated.Restored != "" {
+		fmt.Fprintln(out, "The database was restored from a backup, and devices have been asked to resend their punches.")
+		fmt.Fprintln(out, "Access that was ended after the backup works again, so review it first. Webhooks wait for the command below.")
+		fmt.Fprintf(out, "Recreate any company that is newer than the backup, then run:\n\n  %s company complete\n\n", withSettings(m))
+	}
+	// A node that was running on the old schema is of the old release.
+	if again && len(migrated.Applied) > 0 && m.Service && !c.NoStart {
+		return firstrun.RestartService(ctx)
+	}
+	return nil
 }
 
 // withSettings returns the start of a command for the user to paste. It includes --settings, without which the command

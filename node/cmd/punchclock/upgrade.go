@@ -18,6 +18,7 @@ import (
 // upgradeCommand is `punchclock upgrade`.
 type upgradeCommand struct {
 	Status   upgradeStatusCommand   `cmd:"" help:"Show the deployment's version, when it will rise, and how many companies await one-time corrections."`
+	Install  upgradeInstallCommand  `cmd:"" help:"Move this machine's service to the installed release, as the package does. If 'init' has made a local database that needs a migration, back it up and migrate it first. Safe to repeat."`
 	Check    upgradeCheckCommand    `cmd:"" help:"Check whether the previous release can still be installed. Exit status 1: the version has been raised."`
 	Finalize upgradeFinalizeCommand `cmd:"" help:"Raise the deployment's version now, which ends the time for a rollback. Use the migrator's account."`
 	Hold     upgradeHoldCommand     `cmd:"" help:"Keep the deployment's version from rising by itself. Use the migrator's account."`

@@ -30,13 +30,15 @@ type container struct {
 // starter starts services after those on which they depend.
 type starter struct {
 	*sandbox
-	built   *image
-	started []*container
+	imageRoot   string // the folder in which it builds the image
+	projectIsUp bool   // another process runs all services already
+	built       *image
+	started     []*container
 }
 
 // start returns when the named services are ready. stop ends them in the reverse order, and must be called after an error too.
 func (s *sandbox) start(ctx context.Context, names []string) (stop func(), err error) {
-	all := &starter{sandbox: s}
+	all := &starter{sandbox: s, imageRoot: s.path("image")}
 	for i := 0; err == nil && i < len(names); i++ {
 		err = all.ensure(ctx, names[i])
 	}
@@ -51,7 +53,7 @@ func (s *starter) stop() {
 }
 
 func (s *starter) ensure(ctx context.Context, name string) error {
-	if slices.ContainsFunc(s.started, func(c *container) bool { return c.Name == name }) {
+	if s.projectIsUp || slices.ContainsFunc(s.started, func(c *container) bool { return c.Name == name }) {
 		return nil
 	}
 	c, err := s.create(ctx, name, nil)
@@ -104,7 +106,7 @@ func (s *starter) create(ctx context.Context, name string, args []string) (*cont
 	case service.Build == nil:
 		c.image, err = postgresImage(ctx, service.Image)
 	case s.built == nil:
-		s.built, err = s.build(ctx, service.Build)
+		s.built, err = s.build(ctx, service.Build, s.imageRoot)
 		c.image = s.built
 	}
 	if err != nil {
@@ -130,7 +132,7 @@ func (s *starter) create(ctx context.Context, name string, args []string) (*cont
 	if service.Entrypoint != nil {
 		entrypoint = service.Entrypoint
 	}
-	if args == nil {
+	if len(args) == 0 {
 		args = service.Command
 	}
 	c.cmd = exec.CommandContext(context.WithoutCancel(ctx), "unshare", slices.Concat(
@@ -195,12 +197,9 @@ func (s *sandbox) exec(ctx context.Context, name string, command []string) error
 	return attached(s.inside(ctx, &service, command)).Run()
 }
 
-// runOnce is `docker compose run`, for a project that is down.
+// runOnce is `docker compose run`. Like Compose, it leaves the running services alone, so it builds an image of its own.
 func (s *sandbox) runOnce(ctx context.Context, name string, args []string) error {
-	if exists(s.path("pid")) {
-		return fmt.Errorf("the sandbox cannot run %s while the project is up; use exec", name)
-	}
-	all := &starter{sandbox: s}
+	all := &starter{sandbox: s, imageRoot: s.path("one-off-image"), projectIsUp: exists(s.path("pid"))}
 	defer all.stop()
 	c, err := all.create(ctx, name, args)
 	if err != nil {

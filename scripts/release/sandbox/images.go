@@ -68,13 +68,13 @@ var (
 )
 
 // build follows the last stage of the Dockerfile.
-func (s *sandbox) build(ctx context.Context, config *types.BuildConfig) (*image, error) {
+func (s *sandbox) build(ctx context.Context, config *types.BuildConfig, root string) (*image, error) {
 	text, err := os.ReadFile(filepath.Join(config.Context, config.Dockerfile))
 	if err != nil {
 		return nil, err
 	}
 	file := strings.ReplaceAll(string(text), "\\\n", " ")
-	built := &image{root: s.path("image"), stopSignal: "TERM"}
+	built := &image{root: root, stopSignal: "TERM"}
 	suite := ""
 	for line := range strings.Lines(file[strings.LastIndex(file, "\nFROM "):]) {
 		instruction, rest, _ := strings.Cut(strings.TrimSpace(line), " ")

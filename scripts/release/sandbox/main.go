@@ -24,7 +24,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-const usage = "this sandbox knows only: docker compose up [-d] | logs | down [-v] | run --rm SERVICE ARGUMENT... | exec [-T] SERVICE COMMAND..."
+const usage = "this sandbox knows only: docker compose up [-d] | logs | down [-v] | run --rm SERVICE [ARGUMENT...] | exec [-T] SERVICE COMMAND..."
 
 // sandbox is one project. Its volumes, images and logs are in the folder state.
 type sandbox struct {
@@ -74,7 +74,7 @@ func run(ctx context.Context, args []string) error {
 		return attached(exec.CommandContext(ctx, "cat", s.path("log"))).Run()
 	case command == "down":
 		return s.down(slices.Contains(flags, "-v") || slices.Contains(flags, "--volumes"))
-	case command == "run" && len(rest) > 1:
+	case command == "run" && len(rest) > 0:
 		return s.runOnce(ctx, rest[0], rest[1:])
 	case command == "exec" && len(rest) > 1:
 		return s.exec(ctx, rest[0], rest[1:])

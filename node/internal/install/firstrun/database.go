@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"time"
@@ -21,14 +20,17 @@ const (
 	unknownDatabase = "3D000"
 )
 
+// connectTimeout bounds the wait for an unresponsive database, for which an operator is waiting too.
+const connectTimeout = 15 * time.Second
+
 // PrepareDatabase creates the database and migrates it. Over a local socket it also creates two database accounts: an
 // administrator's for root, and one for the service, which gets only a node's rights.
-func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done store.Migrations, err error) {
+func (u Upgrade) PrepareDatabase(ctx context.Context, url, region string) (done store.Migrations, err error) {
 	cfg, err := pgx.ParseConfig(url)
 	if err != nil {
 		return done, err
 	}
-	cfg.ConnectTimeout = 15 * time.Second
+	cfg.ConnectTimeout = connectTimeout
 	socket := filepath.IsAbs(cfg.Host)
 	conn, err := connectCreating(ctx, cfg)
 	if err == nil {
@@ -37,7 +39,11 @@ func (m Machine) PrepareDatabase(ctx context.Context, url, region string) (done 
 	if err != nil {
 		return done, fmt.Errorf("%w\ninit needs a running PostgreSQL 15 or newer, and either sudo or an administrator's --database-url; `punchclock init --trial DIR` needs neither", err)
 	}
-	if done, err = store.Migrate(ctx, url, []string{region}, slog.New(slog.DiscardHandler)); err != nil || !m.hasAccount() || !socket {
+	schema, err := localSchema(ctx, url)
+	if err != nil {
+		return done, err
+	}
+	if done, err = u.migrate(ctx, url, schema, []string{region}); err != nil || !u.hasAccount() || !socket {
 		return done, err
 	}
 	// The block catches the error of a second run, which would otherwise alarm the readers of the server's log.
@@ -65,6 +71,12 @@ func connectCreating(ctx context.Context, cfg *pgx.ConnConfig) (*pgx.Conn, error
 		return nil, err
 	}
 	return pgx.ConnectConfig(ctx, cfg)
+}
+
+func connect(ctx context.Context, url string) (*pgx.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
+	defer cancel()
+	return pgx.Connect(ctx, url)
 }
 
 func statement(ctx context.Context, cfg *pgx.ConnConfig, sql string) error {

@@ -32,6 +32,8 @@ type Machine struct {
 	Service bool
 	// Container is set by InContainer.
 	Container bool
+	// Trial is set inside RunTrial, whose database is private.
+	Trial bool
 }
 
 // Detect finds out where this machine keeps its settings and whether it has the service. folder overrides the default

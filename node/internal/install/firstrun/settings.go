@@ -1,5 +1,5 @@
-// Package firstrun has the steps of `punchclock init`, which sets up one machine, and of restoring a backup of
-// PostgreSQL. Each step adds only what is missing, so an interrupted run can be repeated. The company's name, rules and
+// Package firstrun has the steps of `punchclock init`, which sets up one machine, of upgrading that machine, and of restoring a
+// backup of PostgreSQL. Each step adds only what is missing, so an interrupted run can be repeated. The company's name, rules and
 // people are left to the set-up guide in the browser.
 package firstrun
 

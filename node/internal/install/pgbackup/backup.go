@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/install/backup"
@@ -32,46 +33,72 @@ const (
 type Job struct {
 	Config
 	Server
-	Out  io.Writer
-	Warn func(error)
+	// Settings is the folder of settings to include. If it is empty, the backup takes those that Collect has left for it.
+	Settings string
+	Out      io.Writer
+	Warn     func(error)
+}
+
+// stored is a verified backup in the folder of backups.
+type stored struct {
+	began    time.Time
+	files    []string // the dump is the last
+	keepDays int
 }
 
 // Run makes a backup, restores it into a scratch database, and compares the numbers of rows. Only a backup without a difference
 // gets its name, and only then are old backups deleted.
-func (j *Job) Run(ctx context.Context) (err error) {
+func (j *Job) Run(ctx context.Context) error {
+	return j.run(ctx, lock, j.copyAndPrune)
+}
+
+// run stores a backup under the lock that acquire takes, and then calls finish.
+func (j *Job) run(ctx context.Context, acquire func(folder string) (*flock.Flock, error), finish func(context.Context, stored) error) (err error) {
 	defer func() {
 		if err != nil {
 			_ = j.exec(ctx, noteNeverSQL, lastBackup) // the cause of the failure may be that the database is away
 		}
 	}()
-	began := time.Now().UTC()
 	keepDays, err := j.check()
 	if err != nil {
 		return err
 	}
-	held, err := lock(j.Folder)
+	held, err := acquire(j.Folder)
 	if err != nil {
 		return err
 	}
 	defer held.Close() //nolint:errcheck // it is empty
 
+	// The settings are collected under the lock, because another backup would take them for its own. The database is backed up even
+	// if this fails.
+	if j.Settings != "" {
+		if err := j.Collect(j.Settings, DefaultsFile, j.Warn); err != nil {
+			j.Warn(err)
+		}
+	}
+	began := time.Now().UTC()
 	files, punches, err := j.store(ctx, j.Primary.Database+"-"+began.Format(firstrun.StampLayout))
 	if err != nil {
 		return err
 	}
-	dump := files[len(files)-1]
 	j.note(ctx, noteSQL, lastBackup, began.Format(time.RFC3339))
+	fmt.Fprintf(j.Out, "%s: %d punches, restored and compared\n", filepath.Join(j.Folder, files[len(files)-1]), punches)
+	return finish(ctx, stored{began: began, files: files, keepDays: keepDays})
+}
+
+// copyAndPrune copies a new backup to the other disk, and deletes the expired backups in both places.
+func (j *Job) copyAndPrune(ctx context.Context, b stored) error {
 	var founded time.Time
-	err = j.with(ctx, j.Primary.Database, func(conn *pgx.Conn) error {
+	err := j.with(ctx, j.Primary.Database, func(conn *pgx.Conn) error {
 		return conn.QueryRow(ctx, `SELECT coalesce(min(created_at), now()) FROM companies`).Scan(&founded)
 	})
 	if err != nil {
 		return err
 	}
-	if err := prune(j.Folder, j.Primary.Database, dump, keepDays, founded); err != nil {
+	dump := b.files[len(b.files)-1]
+	if err := prune(j.Folder, j.Primary.Database, dump, b.keepDays, founded); err != nil {
 		return err
 	}
-	fmt.Fprintf(j.Out, "%s: %d punches, restored and compared\n", filepath.Join(j.Folder, dump), punches)
 	j.warnOfFuture()
 
 	if j.Copy == "" {
@@ -79,11 +106,11 @@ func (j *Job) Run(ctx context.Context) (err error) {
 		return nil
 	}
 	j.note(ctx, noteNeverSQL, lastCopy) // first, because a copy to a lost machine may hang instead of failing
-	if err := j.copy(files); err != nil {
+	if err := j.copy(b.files); err != nil {
 		return fmt.Errorf("no copy was made: %w", err)
 	}
-	j.note(ctx, noteSQL, lastCopy, began.Format(time.RFC3339))
-	return prune(j.Copy, j.Primary.Database, dump, keepDays, founded)
+	j.note(ctx, noteSQL, lastCopy, b.began.Format(time.RFC3339))
+	return prune(j.Copy, j.Primary.Database, dump, b.keepDays, founded)
 }
 
 // warnOfFuture names the backups that will not expire, because only an operator can tell which clock was wrong.
