@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/intake/dispatch"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -12,7 +13,7 @@ func TestOnlyANodeThatForwardsPunchesGoesByTheRefusalsOfOthers(t *testing.T) {
 	self := region.Member{Node: "a", Region: "eu-west", State: region.Ready}
 	for _, refuses := range []bool{false, true} {
 		n := &Node{self: self, cluster: new(region.Cluster), dispatch: new(dispatch.Dispatch)}
-		n.placement = routing.NewPlacement(self, n.cluster, &n.switches, true)
+		n.placement = routing.NewPlacement(self, n.cluster, &n.switches, routing.Database{AtHome: true, Deployed: func() upgrade.Version { return upgrade.Previous }})
 		load := region.Load{Refuses: refuses}
 		n.cluster.Set(region.NewView("a", []region.Member{
 			self, {Node: "b", Region: "eu-west", State: region.Ready, Load: load}, {Node: "c", Region: "us-east", State: region.Ready, Load: load},

@@ -17,7 +17,7 @@ const measureEvery = time.Second
 
 func (n *Node) openPlacement(context.Context) error {
 	n.proximity = n.db.Proximity()
-	n.placement = routing.NewPlacement(n.self, n.cluster, &n.switches, n.proximity == nil)
+	n.placement = routing.NewPlacement(n.self, n.cluster, &n.switches, routing.Database{AtHome: n.proximity == nil, Deployed: n.db.Deployed})
 	return nil
 }
 

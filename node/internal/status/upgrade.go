@@ -2,8 +2,10 @@ package status
 
 import (
 	"context"
+	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/cluster/adminapi"
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
@@ -20,6 +22,11 @@ func (r *Reporter) upgrade(ctx context.Context) (*adminapi.Upgrade, error) {
 		if s.Window.Current(s.Now) && !s.Window.Held {
 			shown.RisesAt = s.Window.End()
 		}
+		return shown, nil
+	}
+	members := r.Cluster.Snapshot().Members()
+	if i := slices.IndexFunc(members, routing.IsOlder); i >= 0 {
+		shown.Summary = "the node " + members[i].Node + " runs an older release, and so takes only punches: upgrade it"
 		return shown, nil
 	}
 	left, err := r.uncorrected.get(r.Clock(), r.Tempo.Poll(scannedAge), func() (int, error) { return r.DB.CountUncorrected(ctx) })

@@ -712,7 +712,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} releases run side by side: {{ $labels.of }}'
-          description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
+          description: 'Nodes or database servers have run two different releases for 24 hours. That works, but the newer release''s features wait until all of them run it.'
           runbook_url: RUNBOOK.md#versionsdiffer
       - alert: EvacuatedForLong
         expr: max by (region) (punchclock_region_evacuated) == 1 or max by (region) (punchclock_region_evacuated_share) > 0

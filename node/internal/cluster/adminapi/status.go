@@ -33,7 +33,7 @@ type Status struct {
 	CompaniesUnknown string `json:"companies_unknown,omitempty"`
 	// FoldFailures are the homes whose days the answering node cannot fold.
 	FoldFailures []FoldFailure `json:"fold_failures,omitempty"`
-	// Upgrade is nil if the deployment has the newest version and every company has had its corrections.
+	// Upgrade is nil if the deployment has the newest version, no older node runs, and every company has had its corrections.
 	Upgrade *Upgrade `json:"upgrade,omitempty"`
 	// Refold is nil if no day waits for a new fold version, or if the database did not answer. It is some seconds old.
 	Refold *Refold `json:"refold,omitempty"`

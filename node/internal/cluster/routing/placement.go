@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -17,21 +18,32 @@ const margin = 20 * time.Millisecond
 type Placement struct {
 	own      region.Name
 	atHome   bool
+	deployed func() upgrade.Version
 	cluster  *region.Cluster
 	router   *region.Router
 	switches *region.Switches
 	last     atomic.Pointer[layout]
 }
 
-// NewPlacement returns the placement as the node self sees it. atHome says that the database keeps data in its home region.
-func NewPlacement(self region.Member, cluster *region.Cluster, switches *region.Switches, atHome bool) *Placement {
-	return &Placement{own: self.Region, atHome: atHome, cluster: cluster, switches: switches, router: region.NewRouter(self, cluster, switches)}
+// Database is what a Placement must know about the database.
+type Database struct {
+	AtHome   bool // it keeps data in its home region
+	Deployed func() upgrade.Version
+}
+
+// NewPlacement returns the placement as the node self sees it.
+func NewPlacement(self region.Member, cluster *region.Cluster, switches *region.Switches, db Database) *Placement {
+	return &Placement{
+		own: self.Region, atHome: db.AtHome, deployed: db.Deployed, cluster: cluster, switches: switches,
+		router: region.NewRouter(self, cluster, switches),
+	}
 }
 
 // layout is what Placement derives from a view of the cluster. It is computed once for each view and cached, because
 // every punch consults it.
 type layout struct {
-	view *region.View
+	view   *region.View
+	raised bool // the deployment had the newest version
 	// near lists, in sorted order, the regions of the ready nodes closest to the primary. It is empty while any ready
 	// node reports no distance, as on CockroachDB. Such a node divides the work by homes, and all nodes must agree
 	// on which of them sweeps a company.
@@ -43,12 +55,21 @@ type layout struct {
 func (p *Placement) layout() *layout {
 	view := p.cluster.Snapshot()
 	l := p.last.Load()
-	if l == nil || l.view != view {
+	raised := p.deployed().Raised()
+	if l == nil || l.view != view || l.raised != raised {
 		l = newLayout(view)
+		l.raised = raised
+		// After the raise an older node still writes punches, but would never correct or sweep the companies that fell to it.
+		if raised && slices.ContainsFunc(view.Members(), IsOlder) {
+			l.workers = newLayout(region.NewView(view.Self, slices.DeleteFunc(slices.Clone(view.Members()), IsOlder))).workers
+		}
 		p.last.Store(l)
 	}
 	return l
 }
+
+// IsOlder reports whether a node runs a release before this one.
+func IsOlder(m region.Member) bool { return upgrade.Version(m.NewestVersion) < upgrade.Newest } //nolint:gocritic // package slices passes values
 
 func newLayout(view *region.View) *layout {
 	l := &layout{view: view, workers: view}

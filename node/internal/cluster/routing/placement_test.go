@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -22,7 +23,8 @@ func seenFrom(own region.Name, millis [3]int, atHome bool) *Placement {
 	}
 	cluster := new(region.Cluster)
 	cluster.Set(region.NewView(string(own), members))
-	return NewPlacement(region.Member{Node: string(own), Region: own}, cluster, new(region.Switches), atHome)
+	return NewPlacement(region.Member{Node: string(own), Region: own}, cluster, new(region.Switches),
+		Database{AtHome: atHome, Deployed: func() upgrade.Version { return upgrade.Previous }})
 }
 
 func TestWorkGoesToTheData(t *testing.T) {
@@ -71,5 +73,21 @@ func TestHomesWorkWhileThePrimarysRegionIsDegraded(t *testing.T) {
 	p.cluster.Set(region.NewView("ap", members))
 	if !p.Works() || p.Writer("ap") != "us" {
 		t.Errorf("%v sweep and %s writes, want every region and us", p.Workers().Regions(), p.Writer("ap"))
+	}
+}
+
+func TestAnOlderNodeGetsNoCompaniesAfterTheRaise(t *testing.T) {
+	near := region.Member{Node: "old", Region: "eu", State: region.Ready, DatabaseDistance: time.Millisecond}
+	far := region.Member{Node: "new", Region: "us", State: region.Ready, DatabaseDistance: time.Second, NewestVersion: uint32(upgrade.Newest)}
+	cluster := new(region.Cluster)
+	cluster.Set(region.NewView(far.Node, []region.Member{near, far}))
+	deployed := upgrade.Previous
+	p := NewPlacement(far, cluster, new(region.Switches), Database{Deployed: func() upgrade.Version { return deployed }})
+	if p.Works() {
+		t.Error("before the raise the distant node works, although the older one is beside the database")
+	}
+	deployed = upgrade.Newest
+	if workers := p.Workers().Members(); len(workers) != 1 || workers[0].Node != far.Node || p.Writer("us") != "eu" {
+		t.Errorf("after the raise %v work and %s writes punches, want only the new node, and still eu", workers, p.Writer("us"))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/cluster/routing"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -78,7 +79,7 @@ func (c Counter) Run(ctx context.Context) {
 func (c Counter) look(ctx context.Context) upgrade.Sighting {
 	seen := upgrade.Sighting{Unseen: string(c.Unseen(ctx))}
 	for _, m := range c.Members() {
-		if upgrade.Version(m.NewestVersion) < upgrade.Newest {
+		if routing.IsOlder(m) {
 			// All nodes name the same one, so that they do not keep replacing each other's reports.
 			seen.Older = max(seen.Older, m.Node)
 		}

@@ -27,14 +27,14 @@ tests:
               of: nodes
             exp_annotations:
               summary: '2 releases run side by side: nodes'
-              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
+              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but the newer release''s features wait until all of them run it.'
               runbook_url: RUNBOOK.md#versionsdiffer
           - exp_labels:
               severity: ticket
               of: database servers
             exp_annotations:
               summary: '2 releases run side by side: database servers'
-              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but do not use the newer release''s features until all of them run it.'
+              description: 'Nodes or database servers have run two different releases for 24 hours. That works, but the newer release''s features wait until all of them run it.'
               runbook_url: RUNBOOK.md#versionsdiffer
   - name: one release, and a canary of another one
     interval: 5m
