@@ -3,7 +3,7 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/internal/cluster/upgrading"
+	"github.com/punchclock/punchclock/node/internal/upgrading"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 )
 
