@@ -197,7 +197,7 @@ func TestInstallingUpgradesOneMachine(t *testing.T) {
 
 	t.Run("it backs up, migrates and restarts, and needs no backup the next time", func(t *testing.T) {
 		m := db.machineAt(t, previous)
-		identity, err := age.GenerateX25519Identity()
+		identity, err := age.GenerateHybridIdentity()
 		mustDo(t, err)
 		copies := mustTempDirIn(t, "/dev/shm") // the folder for copies must be on another disk
 		t.Setenv("BACKUP_RECIPIENTS", identity.Recipient().String())
