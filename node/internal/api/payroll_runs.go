@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/punchfile/rezone"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -119,6 +120,7 @@ type wireChecklist struct {
 	payroll.Checklist
 	payroll.Marked
 	OwnPay       payroll.OwnPayItems `json:"own_pay,omitzero"`
+	Misplaced    rezone.List         `json:"misplaced_punches,omitzero"`
 	EndsAt       string              `json:"ends_at"`
 	Ended        bool                `json:"ended"`
 	Computing    bool                `json:"computing"`
@@ -152,6 +154,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		}
 		w.RestoredAt = r.co.paidBefore(r.Run, r.restored)
 		w.OwnPay = a.ownPay(c, r, end)
+		w.Misplaced = a.misplacedPunches(c, r, &open.Unsettled)
 		return w, nil
 	})
 }

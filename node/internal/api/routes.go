@@ -151,6 +151,7 @@ func (a *API) routeTable() []route {
 		{pattern: "DELETE /v1/payroll/layouts/{layout}", answer: a.changeLayout, limits: ofRecord},
 		{pattern: "GET /v1/pay-runs", answer: a.payRuns, limits: ofPage},
 		{pattern: "GET /v1/pay-runs/checklist", answer: a.payRunChecklist, limits: ofPage},
+		{pattern: "POST /v1/pay-runs/misplaced-punches", answer: a.decideMisplacedPunches, limits: ofRecord, deadline: rosterDeadline, travel: idempotent},
 		{pattern: "GET /v1/pay-runs/adjustments", answer: a.payRunAdjustments, limits: ofPage},
 		{pattern: "GET /v1/pay-runs/sign-offs", answer: a.signOffs, limits: ofPage},
 		{pattern: "POST /v1/pay-runs/sign-offs", answer: a.signOff, limits: ofDocument},

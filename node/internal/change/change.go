@@ -46,7 +46,7 @@ var _ = []Change{
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
-	TimeDecision{}, ImportParts{}, Rates{}, WageOptions{}, Upgrade{},
+	TimeDecision{}, ImportParts{}, Rezone{}, Rates{}, WageOptions{}, Upgrade{},
 }
 
 // Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
@@ -107,7 +107,7 @@ func actionOf(c Change) auth.Action {
 		return rights.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
 		return rights.RequestCorrection
-	case CorrectionDecision, TimeDecision, ImportParts, SignOff, SignOffWithdrawal:
+	case CorrectionDecision, TimeDecision, ImportParts, Rezone, SignOff, SignOffWithdrawal:
 		return rights.DecideRequest
 	case Period:
 		return rights.ClosePeriods

@@ -87,6 +87,7 @@ type Needs struct {
 	OpenRequestsOf *string        // asks how many of this employee's corrections are undecided
 	Voids          []fold.Span    // asks for the voids among these people's corrections of these dates
 	Days           []fold.DayKey  // asks for all that a fold of these days reads
+	Sheet          []fold.Span    // asks for the same of these spans, as Facts.Sheet
 
 	// Pay periods.
 
@@ -147,6 +148,7 @@ type Facts struct {
 
 	OpenRequests int // the number of undecided corrections of Needs.OpenRequestsOf
 	Days         *inbox.Folds
+	Sheet        fold.Sheet
 	Unsettled    board.Unsettled
 	Adjusted     bool // a day of Needs.Reopening has an adjustment
 }

@@ -82,6 +82,7 @@ type Plan struct {
 	Unearned   ledger.Quantity  // set by a BalanceEntry that pays out leave which is not earned yet
 	Correction correction.Entry // set by a Correction or a CorrectionDecision
 	Period     PeriodResult     // set by a Period
+	Rezoned    Rezoned          // set by a Rezone
 	Layouts    payroll.Layouts  // set by a Layout, to all of the company's layouts
 }
 

@@ -15,6 +15,7 @@ const lastWithTable2025c = "92e1c07"
 
 // TestAClosedRunInVancouverSurvivesTheNewTable follows docs/operations/time-zones.md. With the new table the imported day is an
 // hour late, so its last hour waits for approval and causes an adjustment, which moving the punches must cancel.
+// Nobody rebuilds the days, because the checklist settles them.
 func TestAClosedRunInVancouverSurvivesTheNewTable(t *testing.T) {
 	longtest.SkipLanding(t, "the guard and the command have tests of their own")
 	t.Parallel()
@@ -38,18 +39,22 @@ func TestAClosedRunInVancouverSurvivesTheNewTable(t *testing.T) {
 	c.call(c.token, "PUT", "/v1/periods/december", `{"from":"2026-12-01","to":"2026-12-31","closed":true,"accept_incomplete":true}`)
 
 	s.upgradeToToday(today)
-	rebuild := func() { s.run("attendance", "rebuild", "dock", "--from=2026-12-13", "--to=2026-12-15", s.database()) }
+	checklist := func() string { return c.call(c.token, "GET", "/v1/pay-runs/checklist?date=2027-01-01", "") }
 	owes := func() bool {
 		return c.holds(`SELECT 1 FROM adjustments WHERE company_id = $1 HAVING sum((document::jsonb->'totals'->>'worked_seconds')::int) <> 0`)
 	}
-	rebuild()
+	if got := checklist(); !strings.Contains(got, `"misplaced_punches":{"count":2,`) {
+		t.Errorf("the next run's checklist lacks the two punches: %s", got)
+	}
 	if !owes() {
 		t.Fatal("the new table has caused no adjustment, so the test proves nothing")
 	}
 	if said := s.run("punches", "rezone", "dock", "--from=2026-10-31", "--move", s.database()); !strings.Contains(said, "2 punches were moved") {
 		t.Errorf("rezone said:\n%s", said)
 	}
-	rebuild()
+	if got := checklist(); strings.Contains(got, "misplaced_punches") {
+		t.Errorf("the checklist still has the moved punches: %s", got)
+	}
 	if owes() {
 		t.Error("the adjustments do not cancel each other after the punches were moved")
 	}

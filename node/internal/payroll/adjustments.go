@@ -100,8 +100,8 @@ func (c *ExplainedAdjustment) punchCauses() (causes []Cause) {
 			causes = append(causes, cause)
 		}
 	}
-	before := stamps(&c.Before)
-	after := stamps(&c.Day)
+	before := Stamps(&c.Before)
+	after := Stamps(&c.Day)
 	both := slices.Concat(before, after)
 	known := make(map[attendance.ID]bool)
 	for _, s := range before {
@@ -128,7 +128,8 @@ func (c *ExplainedAdjustment) punchCauses() (causes []Cause) {
 	return causes
 }
 
-func stamps(d *attendance.Day) (list []*attendance.Stamp) {
+// Stamps returns the punches that a day shows.
+func Stamps(d *attendance.Day) (list []*attendance.Stamp) {
 	for _, s := range d.Sessions {
 		list = append(list, s.In, s.Out)
 	}

@@ -94,6 +94,19 @@ func (c *Calendar) Skipped(r Run) bool {
 	return slices.ContainsFunc(c.Stored, func(p payperiod.Period) bool { return p.Closed && p.To < r.From }) && !c.period(r.From-1).Closed
 }
 
+// AdjustsFrom returns the first date of the closed periods that lead up to r without a gap, or r's own first date if there are
+// none. An open run pays the adjustments of those dates.
+func (c *Calendar) AdjustsFrom(r Run) attendance.Date {
+	from := r.From
+	for {
+		i := slices.IndexFunc(c.Stored, func(p payperiod.Period) bool { return p.Closed && p.To == from-1 })
+		if i < 0 {
+			return from
+		}
+		from = c.Stored[i].From
+	}
+}
+
 func (c *Calendar) period(d attendance.Date) payperiod.Period {
 	from, to := c.byRhythm(d)
 	from = max(from, attendance.MinDate)

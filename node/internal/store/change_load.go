@@ -69,6 +69,9 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	if err := l.loadDays(ctx, n.Days); err != nil {
 		return err
 	}
+	if err := l.loadSheet(ctx, n.Sheet); err != nil {
+		return err
+	}
 	spans, err := l.loadRota(ctx, n)
 	if err == nil && (len(n.Absences) > 0 || n.Leave.ID != (attendance.ID{})) {
 		spans, err = l.loadLeave(ctx, n.Leave)

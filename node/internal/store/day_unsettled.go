@@ -66,10 +66,24 @@ func (v *companyView) queueUnsettled(from, to attendance.Date, u *board.Unsettle
 		}
 		return shift, err
 	}, v.queue(`SELECT DISTINCT `+ruleText("s")+` FROM shifts AS s WHERE HERE(s) AND s.date = $4 AND length(s.employee_id) > 0`, to.Time()))
-	into(&u.Zones, pgx.RowTo[string], v.queue(`SELECT DISTINCT e.zone FROM employees AS e WHERE HERE(e) AND e.zone <> '' AND `+employed, to.Time()))
+	v.queuePersonalZones(to, u)
 	for date := max(from, to-sessionDates); date <= to; date++ {
 		v.queueUnended(date, u)
 	}
+}
+
+func (v *companyView) queuePersonalZones(date attendance.Date, u *board.Unsettled) {
+	var name string
+	var isEmployed bool
+	q := v.queue(`SELECT DISTINCT e.zone, `+employed+` FROM employees AS e WHERE HERE(e) AND e.zone <> ''`, date.Time())
+	forEach(q, []any{&name, &isEmployed}, func() error {
+		if isEmployed {
+			u.Zones = append(u.Zones, name)
+		} else {
+			u.OtherZones = append(u.OtherZones, name)
+		}
+		return nil
+	})
 }
 
 // queueUnended notes the sessions without an out of one date. Date and status are a prefix of the index days_board.

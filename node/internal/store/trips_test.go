@@ -167,6 +167,7 @@ func newTripsAPI(s *testStore) *tripsAPI {
 
 	deps := testDeps()
 	db := s.mustOpenWith(testConfig(a.countingURL()), deps)
+	db.upgrade.Store(s.upgrade.Load()) // so that the newest routes are open
 	directory, err := region.NewDirectory(region.DefaultDirectoryConfig(), region.DirectoryDeps{Source: s.DB})
 	a.check(err)
 	s.tb.Cleanup(directory.Close)

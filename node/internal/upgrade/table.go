@@ -14,8 +14,9 @@ type Feature string
 
 // The features.
 const (
-	CorrectedRules Feature = "corrected_rules"
-	SenderTeams    Feature = "sender_teams"
+	CorrectedRules   Feature = "corrected_rules"
+	SenderTeams      Feature = "sender_teams"
+	MisplacedPunches Feature = "misplaced_punches"
 )
 
 // Row says what a feature adds to what PreviousRelease knows.
@@ -36,6 +37,7 @@ type Row struct {
 var Table = []Row{
 	{Feature: CorrectedRules, Members: []string{RecordDocument, "statements.rules.upgrades"}},
 	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
+	{Feature: MisplacedPunches, Routes: []string{"POST /v1/pay-runs/misplaced-punches"}},
 }
 
 // senderTeamsInDays are the places where a day repeats the column. They are empty as long as the column is.

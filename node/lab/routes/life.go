@@ -121,6 +121,7 @@ var Life = []Step{
 
 	{4, "owner", "GET /v1/pay-runs", ""},
 	{6, "owner", "GET /v1/pay-runs/checklist?date={-10}", ""},
+	{5, "lead", "POST /v1/pay-runs/misplaced-punches?date={-10}", `{"source":"door","decision":"move","reason":"New law"}`},
 	{5, "lead", "GET /v1/pay-runs/sign-offs?date={-10}", ""},
 	{9, "lead", "POST /v1/pay-runs/sign-offs?date={-10}", `{"employees":[{"employee":"anna","version":"{hours}"}]}`},
 	{7, "lead", "POST /v1/pay-runs/sign-offs/withdraw?date={-10}", `{"employees":["anna"]}`},

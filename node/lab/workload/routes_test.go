@@ -32,6 +32,7 @@ var leftOut = map[string]string{
 	"PUT /v1/me/statements/{period}/confirmation": "it needs a seal, for which no journey can wait during a fault; certify covers it",
 	"PUT /v1/me/punches/{id}/place":               "it needs a site that checks places, whose marks change no hours; certify covers it",
 	"POST /v1/waiting-time/decisions":             "it stores the rows of POST /v1/corrections",
+	"POST /v1/pay-runs/misplaced-punches":         "it stores the rows of POST /v1/corrections",
 	"POST /v1/imports/parts":                      "it stores the rows of POST /v1/corrections",
 	"PUT /v1/company/closing-request":             "the drill closes companies without a request",
 	"PUT /v1/me/push":                             needsPush,

@@ -216,6 +216,7 @@ var Table = map[string]Right{
 		Roles: Roles{TeamManager: Team, Manager: Company, Operator: Company},
 		Operations: Operations{
 			"POST /v1/corrections/{id}/decision":         noKey,
+			"POST /v1/pay-runs/misplaced-punches":        noKey,
 			"POST /v1/pay-runs/sign-offs":                noKey,
 			"POST /v1/pay-runs/sign-offs/withdraw":       noKey,
 			"GET /v1/shift-offers":                       noKey,

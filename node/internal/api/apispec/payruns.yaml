@@ -38,6 +38,45 @@ paths:
               schema: {$ref: "#/components/schemas/PayRunChecklist"}
         "304": {$ref: "#/components/responses/NotModified"}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/pay-runs/misplaced-punches:
+    post:
+      operationId: decideMisplacedPunches
+      tags: [Payroll]
+      summary: Move or confirm the punches that were imported with an outdated time zone table
+      description: |
+        Decides all punches of one source that belong to `misplaced_punches` of the run's checklist, for the people whom the caller
+        manages. `move` stores a `retime` to the file's local time for each punch. `confirm` stores a `note` with the source
+        `confirmed-time`, which changes no hours. A `void` of such a correction lists its punch again.
+
+        A punch is never decided twice, so repeat the request after a failure, and while `more` is true. A closed run is refused
+        as a `conflict`, because the next open run lists its punches.
+      parameters:
+        - {name: date, in: query, description: Any date of the run; today by default., schema: {type: string, format: date}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [source, decision, reason]
+              properties:
+                source: {type: string}
+                decision: {type: string, enum: [move, confirm]}
+                reason: {type: string, minLength: 1, maxLength: 500}
+      responses:
+        "200":
+          description: What this request has done.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [decided, own, more]
+                properties:
+                  decided: {type: integer, description: The punches that were moved or confirmed.}
+                  own: {type: integer, description: "The caller's own punches, which are left to another manager unless the company allows `self_approval`."}
+                  more: {type: boolean, description: The request stopped after ten seconds. Send it again.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/pay-runs/adjustments:
     get:
       operationId: listPayRunAdjustments
@@ -114,6 +153,7 @@ components:
         unknown_job: {$ref: "#/components/schemas/PayRunItems"}
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
+        misplaced_punches: {$ref: "#/components/schemas/MisplacedPunches"}
         own_pay:
           type: object
           description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.
@@ -123,6 +163,39 @@ components:
             incomplete: {type: boolean, description: "The search failed or took too long, so items may be missing."}
             sole_manager: {type: string, description: "The only person who has held a manager's, an owner's or a payroll role since the run began."}
             first: {type: array, maxItems: 1000, description: Changes come before punches., items: {$ref: "#/components/schemas/OwnPayItem"}}
+    MisplacedPunches:
+      type: object
+      description: |
+        The punches that were imported with an outdated time zone table, and that nobody has moved, confirmed or corrected. An open
+        run also lists those of the closed runs whose adjustments it pays, up to 366 days before its first date.
+      required: [count, sources]
+      properties:
+        count: {type: integer}
+        incomplete:
+          type: boolean
+          description: There may be more. The search begins with the latest dates, and stops at 5,000 punches, at 20 sources, or if it takes too long.
+        sources: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/MisplacedSource"}}
+    MisplacedSource:
+      type: object
+      required: [source, count, from, to, first]
+      properties:
+        source: {type: string}
+        count: {type: integer}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        first:
+          type: array
+          maxItems: 20
+          description: The earliest punches.
+          items:
+            type: object
+            required: [employee, date, at, file_time]
+            properties:
+              employee: {type: string}
+              name: {type: string}
+              date: {type: string, format: date, description: The work date.}
+              at: {type: string, format: date-time, description: "The time that counts now, with the offset of the day's zone."}
+              file_time: {type: string, format: date-time, description: The local time that the file showed.}
     OwnPayItem:
       type: object
       description: One person's actions of one kind. Dates before the run are paid as adjustments.

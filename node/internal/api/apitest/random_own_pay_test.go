@@ -69,6 +69,7 @@ var payMoves = []payMove{
 		` then POST /v1/corrections/<id>/decision {"decision":"accepted"}`},
 	{"correction", `POST /v1/corrections {"id":"<id>","op":"shift","source":"door","from":"<dawn>","until":"<noon>","by_seconds":-1800,"reason":"Clock"}`},
 	{"correction", `POST /v1/waiting-time/decisions {"id":"<id>","decision":"approved","reason":"Needed","days":<waiting>}`},
+	{"correction", `POST /v1/pay-runs/misplaced-punches {"source":"door","decision":"«move|confirm»","reason":"New law"}`},
 	{"punches device_punches", `POST /v1/punches {"id":"<out>","employee":"<card>","kind":"out"}` +
 		` then POST /v1/punches {"id":"<in>","employee":"<card>","kind":"in"}`},
 	{"punches device_punches", `POST /v1/punches/batch {"punches":[{"id":"<in>","employee":"<card>","kind":"in"«|,"job":"chef"»},` +

@@ -18,6 +18,7 @@ type Unsettled struct {
 	Schedules    []attendance.Schedule // all versions; those of one name in the order of their dates
 	Shifts       []*attendance.Shift   // the rota's shifts on the last date
 	Zones        []string              // the personal time zones of those who are employed on the last date
+	OtherZones   []string              // the personal time zones of everybody else
 
 	outDue time.Time // the latest clock-out that the shifts of unended sessions allow
 }

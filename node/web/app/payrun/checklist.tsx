@@ -18,6 +18,7 @@ import { moveNotice } from "../today/moving";
 import { ReopenAdvice, restoreSource } from "../today/restored";
 import { isDevice } from "../today/sources";
 import { CloseButton } from "./closing";
+import { Misplaced, misplacedHeading } from "./misplaced";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
 import { t } from "./texts";
 
@@ -60,6 +61,9 @@ function checksOf(list: List, zone: string, me?: string): Check[] {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }
+  const misplaced = list.misplaced_punches;
+  if (misplaced)
+    checks.push({ key: "misplaced", text: misplacedHeading(misplaced), detail: <Misplaced list={misplaced} run={list.run.from} /> });
   const ownPay = ownPayToReview(list, me);
   if (ownPay) checks.push({ text: ownPayHeading(ownPay), detail: <OwnPay {...ownPay} /> });
   const restore = list.outstanding.find(({ source }) => source === restoreSource);
