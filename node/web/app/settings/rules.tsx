@@ -16,6 +16,7 @@ import { readPresets } from "./presets";
 import { ifUsed, ruleCount, tabWord } from "./tab-texts";
 import { t } from "./texts";
 import { withTimeOff } from "./time-off";
+import { Upgrades } from "./upgrades";
 import { UsualLunch } from "./usual-lunch";
 import { type Part, type Rules, useDraft } from "./versions";
 
@@ -270,6 +271,7 @@ export function SiteRules(rules: OwnRules): VNode {
 }
 
 export function PayRules({ versions }: { versions: Rules[] }): VNode {
+  const { may } = useApp();
   const draft = useDraft(versions);
   const { value, set } = draft;
   const pay = payOf(draft);
@@ -333,6 +335,7 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
           <small>{t("longest_hint")}</small>
         </Fold>
       </SettingsForm>
+      {may.govern && <Upgrades />}
     </>
   );
 }

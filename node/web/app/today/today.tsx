@@ -13,6 +13,7 @@ import { setQuery, useRoute } from "../lib/router";
 import { Loaded, Page, Search, usePages } from "../lib/ui";
 import { word } from "../lib/words";
 import { StateNotices } from "../settings/states";
+import { UpgradeNotices } from "../settings/upgrades";
 import { List } from "./list";
 import { useBoard } from "./live";
 import { Missed } from "./missed";
@@ -81,6 +82,7 @@ export function Today(): VNode {
                   <Moving board={board} />
                   {may.govern && <RevivedAccess />}
                   {may.govern && <StateNotices />}
+                  {may.govern && <UpgradeNotices />}
                   {may.govern && <Orphans />}
                   <Outstanding nameOf={nameOf} board={board} />
                   {!view.date && <Missed key={`${view.team}/${view.site}`} team={view.team} site={view.site} asOf={board.asOf} />}
