@@ -42,16 +42,11 @@ func newShopBeforeTheRaise(t *testing.T, people ...string) *Shop {
 	if notices := first.upgradeNotices(first.TokenOf("operator", "olga")); len(notices) > 0 || len(first.features()) != len(upgrade.Table) {
 		t.Errorf("a company of a new deployment has the notices %v and the features %v, want none and all", notices, first.features())
 	}
-	db, err := env.OpenAsSuperuser(t.Context(), home)
-	first.must(err)
-	defer db.Close()
-	_, err = db.EditUpgrade(t.Context(), func(s *store.UpgradeState) error {
+	editUpgrade(t, env, func(s *store.UpgradeState) {
 		s.Version = upgrade.Previous
 		s.Window.Held = true
-		return nil
 	})
-	first.must(err)
-	first.until("the node withholds the features", func() bool { return first.features() == nil })
+	first.awaitFeatures(false)
 	return NewShop(t, env, people...)
 }
 
@@ -113,7 +108,7 @@ func TestAllTeamsOfASenderCountAfterTheRaise(t *testing.T) {
 
 	importDay("anna")
 	s.upgradeCommand("finalize")
-	s.until("the node offers the features", func() bool { return slices.Contains(s.features(), upgrade.SenderTeams) })
+	s.awaitFeatures(true)
 	importDay("ben")
 	importDay("cem")
 

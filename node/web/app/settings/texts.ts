@@ -386,13 +386,6 @@ export const t = texts({
     "يُحتسب التسجيل من مكان آخر ويُعلَّم ليراجعه المدير.",
     "范围外的打卡仍然有效，并会标记给主管。",
   ],
-  unfinalized: [
-    "Phones can’t send positions until your operator has finalized the upgrade.",
-    "Telefone senden erst Positionen, wenn Ihr Betreiber das Upgrade abgeschlossen hat.",
-    "Los teléfonos no envían la ubicación hasta que tu operador finalice la actualización.",
-    "لا ترسل الهواتف موضعها حتى يُنهي المشغّل الترقية.",
-    "运维人员完成升级后，手机才能发送位置。",
-  ],
   area: ["Area", "Bereich", "Área", "النطاق", "范围"],
   latitude: ["Latitude", "Breitengrad", "Latitud", "خط العرض", "纬度"],
   longitude: ["Longitude", "Längengrad", "Longitud", "خط الطول", "经度"],

@@ -85,13 +85,6 @@ export const t = texts({
     "لديك 5 خطافات ويب. أزل أحدها أولًا.",
     "已有 5 个 Webhook，请先移除一个。",
   ],
-  upgrading: [
-    "Webhooks are available once your operator has finalized the upgrade.",
-    "Webhooks sind verfügbar, sobald der Betreiber das Upgrade abgeschlossen hat.",
-    "Los webhooks estarán disponibles cuando el operador finalice la actualización.",
-    "تتاح خطافات الويب بعد أن يُتم المشغّل الترقية.",
-    "运维人员完成升级后即可使用 Webhook。",
-  ],
   operator: ["Managed by your operator", "Vom Betreiber verwaltet", "Lo gestiona el operador", "يديره المشغّل", "由运维人员管理"],
   made: ["Set up by {name}", "Eingerichtet von {name}", "Configurado por {name}", "أعدّه {name}", "由{name}设置"],
   waiting: ["Waiting: {number}", "Wartend: {number}", "En espera: {number}", "قيد الانتظار: {number}", "待推送：{number}"],

@@ -60,7 +60,6 @@ function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; on
         <Form
           onSubmit={save}
           onCancel={onClose}
-          explain={({ code, field }) => (code === "conflict" && !field ? t("upgrading") : undefined)}
         >
           {!old && (
             <Field label={word("thingName")} hint={t("name_hint")}>

@@ -29,8 +29,7 @@ interface Props<T extends Site | Job> {
 
 const entriesOf = <T extends Site | Job>({ list }: Kind<T>, rules: Rules): T[] => (rules.workplace?.[list] ?? []) as T[];
 
-const explain: Explain = ({ field, code }) =>
-  field === "clock_in" ? t("unfinalized") : field === "workplace" && code === "too_large" ? t("workplace_full") : undefined;
+const explain: Explain = ({ field, code }) => (field === "workplace" && code === "too_large" ? t("workplace_full") : undefined);
 
 /** Files name sites and jobs, so two with one name would be ambiguous. */
 function checkName(entry: Site | Job, others: (Site | Job)[]): void {
