@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/mailsink"
+	"github.com/punchclock/punchclock/node/lab/visitor"
 )
 
 // Command is `punchclock-lab certify`.
@@ -172,12 +173,8 @@ func (r *run) startNodes(ctx context.Context) (err error) {
 			cfg.NodeDatabaseURLs[region] = r.tap.url(nodeRole, region)
 		}
 		cfg.Seals = true
-		cfg.ExtraFlags = []string{
-			"--webhook-private", "--public-origins=" + passkeyOrigin,
-			"--mail-server=" + r.sink.Addr(), "--mail-tls=none", "--mail-interval=1s", "--mail-from=clock@" + passkeyDomain,
-			// All nodes share this machine, and it may be far from the database. Neither is a fault of the release.
-			"--overload-wait=1h",
-		}
+		// All nodes share this machine, and it may be far from the database. Neither is an overload of the release.
+		cfg.ExtraFlags = append(visitor.NodeFlags(r.sink), "--webhook-private", "--overload-wait=1h")
 		if r.slowdown > 1 {
 			cfg.ExtraFlags = append(cfg.ExtraFlags, tempo.Flags()...)
 			cfg.ExtraEnv = func(*cluster.Node) []string { return []string{tempo.Variable + "=" + tempo.LimitsOnly} }

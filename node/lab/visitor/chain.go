@@ -1,4 +1,4 @@
-package certify
+package visitor
 
 import (
 	"context"
@@ -31,6 +31,7 @@ var chainLife = []routes.Step{
 	{Caller: "owner", Request: "POST /v1/roster/badges?rebuild=1", Body: `[{"badge":"100","employee":"anna","from":"{-30}"}]`},
 	{Caller: "door", Request: "POST /v1/punches", Body: `{"id":"{new}","employee":"100","kind":"out"}`},
 	{Caller: "anna", Request: "POST /v1/punches", Body: `{"id":"{punch}","employee":"anna","kind":"in"}`},
+	{Caller: "door", Request: "POST /v1/punches/batch", Body: `{"punches":[{"id":"{new}","employee":"ben","kind":"in"}]}`},
 	{Caller: "owner", Request: "PUT /v1/employees/sam/roles", Body: `{"roles":["manager"],"teams":["Kitchen"],"sites":["soho"]}`},
 	{Caller: "owner", Request: "POST /v1/invitations", Body: `{"employees":["sam"]}`},
 	{Request: "POST /v1/session", Body: `{"code":"{code}","token":"{sam}"}`},
@@ -94,10 +95,14 @@ var variants = []string{
 	"export/totals?from={-6}&to={0}", "export/punches?from={-6}&to={0}", "employees/anna/days/{-2}/explanation",
 }
 
-// runChain sets the company up, and reads each list in each way.
-func (v *visitor) runChain(ctx context.Context) {
+// RunChain turns the company into a chain with sites and teams.
+func (v *Visitor) RunChain(ctx context.Context) {
 	v.values["sam"] = enrol.NewToken()
-	v.live(ctx, chainLife)
+	v.Live(ctx, chainLife)
+}
+
+// ReadLists reads each list of a chain in each way.
+func (v *Visitor) ReadLists(ctx context.Context) {
 	for _, list := range lists {
 		for _, filter := range []string{"", "&site=soho", "&team=Floor", "&team=Floor&site=soho"} {
 			v.readPages(ctx, "owner", list+filter)
@@ -113,7 +118,7 @@ func (v *visitor) runChain(ctx context.Context) {
 }
 
 // readPages reads the first page of a list, and the second if there is one.
-func (v *visitor) readPages(ctx context.Context, caller, list string) {
+func (v *Visitor) readPages(ctx context.Context, caller, list string) {
 	response := v.do(ctx, caller, "GET /v1/"+list, "")
 	if next := nextCursor.FindStringSubmatch(response); next != nil {
 		v.do(ctx, caller, "GET /v1/"+list+"&cursor="+url.QueryEscape(next[1]), "")

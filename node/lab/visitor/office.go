@@ -1,10 +1,10 @@
-package certify
+package visitor
 
 import "github.com/punchclock/punchclock/node/lab/routes"
 
-// officeLife is the life of a company that banks overtime and has some months of history, and whose owner thinks of leaving.
+// OfficeLife is the life of a company that banks overtime and has some months of history, and whose owner thinks of leaving.
 // The history is long enough for the subtotals of both kinds of balance, which a first read stores and a second read checks.
-var officeLife = []routes.Step{
+var OfficeLife = []routes.Step{
 	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{-100}","zone":"UTC",
 		"workplace":{"sites":[{"site":"soho","name":"Soho"}]},
 		"pay":{"overtime_tiers":[{"basis":"day","after_minutes":120,"multiplier":2}],
