@@ -51,6 +51,9 @@ const thinkFor = time.Second
 func (e errand) run(u user, ctx context.Context) bool { //nolint:revive // journey.run takes the user first, like a method
 	values := u.newValues()
 	for i := range e.steps {
+		if u.cfg.Withheld != nil && u.cfg.Withheld(e.steps[i].line) {
+			break
+		}
 		if !u.take(ctx, &e.steps[i], values) {
 			return false
 		}

@@ -6,19 +6,18 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"os"
-	"strings"
 	"sync"
 	"testing"
 
-	"go.yaml.in/yaml/v4"
+	"github.com/punchclock/punchclock/node/lab/routes"
 )
 
 const (
 	onlyReads    = "it stores nothing"
-	needsMail    = "the drill's nodes have no mail server; certify covers it"
-	needsPasskey = "the drill's nodes have no domain for passkeys; certify covers it"
-	needsPush    = "the drill's nodes have no push service; certify covers it"
-	oneSet       = "new recovery codes end the old ones, so two journeys of the only owner would refuse each other; certify covers it"
+	needsMail    = "the drill's nodes have no mail server; package visitor covers it"
+	needsPasskey = "the drill's nodes have no domain for passkeys; package visitor covers it"
+	needsPush    = "the drill's nodes have no push service; package visitor covers it"
+	oneSet       = "new recovery codes end the old ones, so two journeys of the only owner would refuse each other; package visitor covers it"
 )
 
 // leftOut has the routes that may write, and that no journey uses, each with its reason.
@@ -29,8 +28,8 @@ var leftOut = map[string]string{
 	"POST /v1/providers/{provider}/token":         "it only relays a request to an identity provider",
 	"PUT /v1/company/sign-in":                     "it needs an identity provider, and would lock the owner out",
 	"PUT /v1/restore/review":                      "it stores nothing without a restore, after which Recover uses it",
-	"PUT /v1/me/statements/{period}/confirmation": "it needs a seal, for which no journey can wait during a fault; certify covers it",
-	"PUT /v1/me/punches/{id}/place":               "it needs a site that checks places, whose marks change no hours; certify covers it",
+	"PUT /v1/me/statements/{period}/confirmation": "it needs a seal, for which no journey can wait during a fault; package visitor covers it",
+	"PUT /v1/me/punches/{id}/place":               "it needs a site that checks places, whose marks change no hours; package visitor covers it",
 	"POST /v1/waiting-time/decisions":             "it stores the rows of POST /v1/corrections",
 	"POST /v1/pay-runs/misplaced-punches":         "it stores the rows of POST /v1/corrections",
 	"POST /v1/imports/parts":                      "it stores the rows of POST /v1/corrections",
@@ -52,41 +51,31 @@ var leftOut = map[string]string{
 	"DELETE /v1/me/passkeys/{id}":                 needsPasskey,
 }
 
-// writingRoutes returns the operations of the OpenAPI document apart from GET. A test of package api holds them equal to the routes.
-func writingRoutes(t *testing.T) (all []string) {
+func mustContract(t *testing.T) *routes.Contract {
+	t.Helper()
 	text, err := os.ReadFile("../../internal/api/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var document struct{ Paths map[string]map[string]any }
-	if err := yaml.Unmarshal(text, &document); err != nil {
+	contract, err := routes.ParseContract(text)
+	if err != nil {
 		t.Fatal(err)
 	}
-	for path, operations := range document.Paths {
-		for _, method := range []string{"post", "put", "patch", "delete"} {
-			if operations[method] != nil {
-				all = append(all, strings.ToUpper(method)+" "+path)
-			}
-		}
-	}
-	return all
+	return contract
 }
 
-// recordRoutes starts a proxy in front of a node, which notes the writing routes that have succeeded.
+// recordRoutes starts a proxy in front of a node, which notes the routes that have succeeded.
 func recordRoutes(t *testing.T, node string) (proxyURL string, used *sync.Map) {
 	target, err := url.Parse(node)
 	if err != nil {
 		t.Fatal(err)
 	}
-	routes := http.NewServeMux()
-	for _, route := range writingRoutes(t) {
-		routes.Handle(route, http.NotFoundHandler())
-	}
+	contract := mustContract(t)
 	used = new(sync.Map)
 	proxy := httputil.NewSingleHostReverseProxy(target)
 	proxy.ModifyResponse = func(r *http.Response) error {
-		if _, route := routes.Handler(r.Request); r.StatusCode/100 == 2 {
-			used.Store(route, true)
+		if r.StatusCode/100 == 2 {
+			used.Store(contract.RouteOf(r.Request.Method+" "+r.Request.URL.Path), true)
 		}
 		return nil
 	}
@@ -97,7 +86,7 @@ func recordRoutes(t *testing.T, node string) (proxyURL string, used *sync.Map) {
 
 func wantEveryRoute(t *testing.T, used *sync.Map) {
 	listed := 0
-	all := writingRoutes(t)
+	all := mustContract(t).Writing
 	for _, route := range all {
 		_, isUsed := used.Load(route)
 		switch {

@@ -31,6 +31,9 @@ type Config struct {
 	Seed         uint64 // chooses the order of each company's journeys
 	// Slowdown multiplies the users' pauses and time limits, for nodes that are far from their database. 0 stands for 1.
 	Slowdown int
+	// Withheld reports whether the nodes refuse a request, such as "POST /v1/punches", until an upgrade is final. An errand ends
+	// before such a step. It may be nil.
+	Withheld func(request string) bool
 }
 
 func (c *Config) slowed(d time.Duration) time.Duration { return d * time.Duration(max(1, c.Slowdown)) }
