@@ -73,6 +73,11 @@ func (c *Cluster) bringUp(ctx context.Context, engine Engine) (err error) {
 			return err
 		}
 	}
+	if c.cfg.CreatedBy != "" {
+		if err := c.migrateWith(ctx, c.cfg.CreatedBy); err != nil {
+			return err
+		}
+	}
 	if err := c.Migrate(ctx); err != nil {
 		return err
 	}
@@ -94,11 +99,13 @@ func (c *Cluster) bringUp(ctx context.Context, engine Engine) (err error) {
 }
 
 // Migrate runs `punchclock migrate` on the database. Start has done so already.
-func (c *Cluster) Migrate(ctx context.Context) error {
+func (c *Cluster) Migrate(ctx context.Context) error { return c.migrateWith(ctx, c.cfg.Binary) }
+
+func (c *Cluster) migrateWith(ctx context.Context, binary string) error {
 	began := time.Now()
 	err := c.ws.spawner.run(ctx, command{
 		name:       "migrate",
-		path:       c.cfg.Binary,
+		path:       binary,
 		args:       []string{"migrate", "--database-url=" + c.DatabaseURL(c.cfg.Regions[0]), "--regions=" + strings.Join(c.cfg.Regions, ",")},
 		env:        inheritedEnv("PUNCHCLOCK_"),
 		log:        c.ws.logFile("migrate"),

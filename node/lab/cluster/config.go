@@ -17,6 +17,9 @@ type Config struct {
 	Binary string
 	// OtherBinaries gives the nodes with these names, such as us-east-n1, another executable than Binary.
 	OtherBinaries map[string]string
+	// CreatedBy is an executable of the release before, which migrates the new database first. The deployment then keeps the version
+	// of that release, whose nodes can start on it. By default it has the newest version.
+	CreatedBy string
 	// Dir is an existing folder, in which the cluster makes its own for data and logs. Default: the system's temporary
 	// folder.
 	Dir string
@@ -24,7 +27,7 @@ type Config struct {
 	Engine string
 	// Regions are the names of the regions, the primary one first. Default: us-east, eu-west and ap-south.
 	Regions []string
-	// NodesPerRegion is 2 by default: the lowest number with which a region survives the loss of a node.
+	// NodesPerRegion is DefaultNodesPerRegion if it is 0.
 	NodesPerRegion int
 	// WithoutNodes are regions whose nodes have addresses and do not start. SetNodes starts them later.
 	WithoutNodes []string
@@ -74,6 +77,12 @@ type Config struct {
 	Log *slog.Logger
 }
 
+// DefaultRegions returns the regions of a Config that names none.
+func DefaultRegions() []string { return []string{"us-east", "eu-west", "ap-south"} }
+
+// DefaultNodesPerRegion is the lowest number with which a region survives the loss of a node.
+const DefaultNodesPerRegion = 2
+
 // regionName matches what CockroachDB accepts in a locality and a file system in a name.
 var regionName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,30}$`)
 
@@ -86,7 +95,7 @@ func (c Config) forDatabase() (Config, error) {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	if len(c.Regions) == 0 {
-		c.Regions = []string{"us-east", "eu-west", "ap-south"}
+		c.Regions = DefaultRegions()
 	}
 	if c.Networks && c.Proxies {
 		return c, errors.New("cluster: Networks and Proxies exclude each other: a proxy would be in no region's network")
@@ -128,7 +137,7 @@ func (c Config) forNodes() (Config, error) {
 		return c, errors.New("cluster: Database excludes Networks and DatabaseURL: its server is already running outside the regions' networks")
 	}
 	if c.NodesPerRegion == 0 {
-		c.NodesPerRegion = 2
+		c.NodesPerRegion = DefaultNodesPerRegion
 	}
 	if c.NodesPerRegion < 0 {
 		return c, fmt.Errorf("cluster: NodesPerRegion: %d is negative", c.NodesPerRegion)

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,13 +49,14 @@ func (c *Command) random(ctx context.Context, sc *Scenario, out io.Writer) (err 
 		return err
 	}
 	s.say("seed %d on %s", *c.Seed, c.Engine)
-	if err := s.start(ctx, c.Setup, sc.needs); err != nil {
-		return err
-	}
-	regions := s.state.Regions
-	schedule := drawSchedule(*c.Seed, c.Engine, regions, len(s.environment.Region(regions[0])))
+	regions := cluster.DefaultRegions()
+	schedule := drawSchedule(*c.Seed, c.Engine, regions, cmp.Or(c.NodesPerRegion, cluster.DefaultNodesPerRegion))
 	if c.Faults > 0 {
 		schedule = schedule[:min(len(schedule), c.Faults)]
+	}
+	sc.needs.olderVersion = slices.ContainsFunc(schedule, func(f *fault) bool { return f.kind.name == oldRelease })
+	if err := s.start(ctx, c.Setup, sc.needs); err != nil {
+		return err
 	}
 	if slices.ContainsFunc(schedule, func(f *fault) bool { return f.kind.name == fullDisk }) {
 		if err := s.environment.Database.UseSmallDisk(ctx); err != nil {
@@ -68,7 +70,7 @@ func (c *Command) random(ctx context.Context, sc *Scenario, out io.Writer) (err 
 	if err != nil {
 		return err
 	}
-	users, err := s.prepareWorkload(ctx, *c.Seed)
+	users, err := s.prepareWorkload(ctx, *c.Seed, sc.needs.olderVersion)
 	if err != nil {
 		return errors.Join(err, os.Remove(dir))
 	}
@@ -97,6 +99,9 @@ func (c *Command) fitToRandom() error {
 	if c.Engine == cluster.Cockroach {
 		return &skipped{"it reads PostgreSQL's locks: use --engine postgres or --engine patroni"}
 	}
+	if c.NodesPerRegion < 0 {
+		return fmt.Errorf("--nodes-per-region: must be at least 1, is %d", c.NodesPerRegion)
+	}
 	if c.Seed == nil {
 		c.Seed = new(rand.Uint64N(mostSeeds))
 	}
@@ -111,14 +116,28 @@ func (c *Command) fitToRandom() error {
 	return nil
 }
 
-func (s *target) prepareWorkload(ctx context.Context, seed uint64) (*workload.Workload, error) {
-	s.say("setting up the workload's companies")
-	var nodes []string
-	for _, n := range s.state.Nodes {
-		nodes = append(nodes, n.PublicURL)
-	}
-	return workload.Prepare(ctx, workload.Config{
-		Nodes: nodes, Regions: s.state.Regions, Operate: s.operate, Seed: seed,
+func (s *target) workloadConfig() workload.Config {
+	cfg := workload.Config{
+		Regions: s.state.Regions, Operate: s.operate,
 		ReceiverHost: s.environment.Host(""), SealKeyFile: s.environment.SealKeyFile(), Dir: s.environment.Path(""),
-	})
+	}
+	for _, n := range s.state.Nodes {
+		cfg.Nodes = append(cfg.Nodes, n.PublicURL)
+	}
+	return cfg
+}
+
+// prepareWorkload creates the users of the random drill. Beside an older release they leave out what waits for the raise.
+func (s *target) prepareWorkload(ctx context.Context, seed uint64, besideOlder bool) (*workload.Workload, error) {
+	s.say("setting up the workload's companies")
+	cfg := s.workloadConfig()
+	cfg.Seed = seed
+	if besideOlder {
+		contract, err := fetchContract(ctx, s.environment.Nodes()[0])
+		if err != nil {
+			return nil, err
+		}
+		cfg.Withheld = func(request string) bool { return waitsForRaise(contract.RouteOf(request)) }
+	}
+	return workload.Prepare(ctx, cfg)
 }

@@ -3,17 +3,12 @@ package drill
 import (
 	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
-	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 )
-
-// readPatience covers a refusal under load, an export that first folds for 20 s, and the 5 s in which a revocation spreads.
-const readPatience = 45 * time.Second
 
 // phone is a signed-in employee, and the status that its requests must get.
 type phone struct {
@@ -22,10 +17,10 @@ type phone struct {
 }
 
 // enrolPhones signs in two phones with the running release, and revokes one of them.
-func (s *target) enrolPhones(ctx context.Context, release string) error {
-	company := s.state.Companies[0].ID
+func (r *upgradeRun) enrolPhones(ctx context.Context, release string) error {
+	company := r.state.Companies[0].ID
 	for name, status := range map[string]int{"kept-" + release: http.StatusOK, "lost-" + release: http.StatusUnauthorized} {
-		text, err := s.operate(ctx, "enrol", "create", company, name)
+		text, err := r.operate(ctx, "enrol", "create", company, name)
 		if err != nil {
 			return fmt.Errorf("enrol create: %w\n%s", err, text)
 		}
@@ -33,19 +28,16 @@ func (s *target) enrolPhones(ctx context.Context, release string) error {
 		code, _, _ := strings.Cut(rest, "\n")
 		p := phone{enrol.NewToken(), status}
 		body := fmt.Sprintf(`{"code":%q,"token":%q}`, code, p.token)
-		if err := s.state.Call(ctx, "", http.MethodPost, "/v1/session", body, new(struct{})); err != nil {
+		if err := r.state.Call(ctx, "", http.MethodPost, "/v1/session", body, new(struct{})); err != nil {
 			return err
 		}
-		s.releases.phones = append(s.releases.phones, p)
+		r.phones = append(r.phones, p)
 	}
-	if text, err := s.operate(ctx, "enrol", "revoke", company, "lost-"+release); err != nil {
-		return fmt.Errorf("enrol revoke: %w\n%s", err, text)
-	}
-	return nil
+	return r.run(ctx, "enrol", "revoke", company, "lost-"+release)
 }
 
 // checkReads asks each node for what a rollback can break while punches still succeed.
-func (s *target) checkReads(ctx context.Context, when string) {
+func (r *upgradeRun) checkReads(ctx context.Context, when string) {
 	today := time.Now().UTC().Format(time.DateOnly)
 	failures := make(map[string]error)
 	const (
@@ -53,54 +45,20 @@ func (s *target) checkReads(ctx context.Context, when string) {
 		exports = "exports are whole"
 		phones  = "only revoked phones are refused"
 	)
-	for i, n := range s.state.Nodes {
+	for i, n := range r.state.Nodes {
 		ask := func(what, token, path string, status int, part string) {
 			if failures[what] == nil {
-				failures[what] = awaitResponse(ctx, token, n.PublicURL+path, status, part)
+				_, failures[what] = awaitResponse(ctx, token, n.PublicURL+path, status, part)
 			}
 		}
-		c := s.state.Companies[i%len(s.state.Companies)]
+		c := r.state.Companies[i%len(r.state.Companies)]
 		ask(boards, c.Token, "/v1/days", http.StatusOK, `"counts"`)
-		ask(exports, c.Token, "/v1/export/totals?from="+today+"&to="+today, http.StatusOK, "\n#end")
-		for _, p := range s.releases.phones {
+		ask(exports, c.Token, "/v1/export/totals?from="+today+"&to="+today, http.StatusOK, endOfExport)
+		for _, p := range r.phones {
 			ask(phones, p.token, "/v1/session", p.status, "")
 		}
 	}
 	for _, what := range []string{boards, exports, phones} {
-		s.checkThat(when+", "+what, failures[what])
-	}
-}
-
-func (s *target) checkThat(what string, failure error) {
-	c := Check{What: what, Limit: "yes", Measured: "yes", OK: failure == nil}
-	if failure != nil {
-		c.Measured = "no"
-		s.notes = append(s.notes, what+": "+failure.Error())
-	}
-	s.checks = append(s.checks, c)
-}
-
-// awaitResponse repeats a GET until the response has the status and contains part.
-func awaitResponse(ctx context.Context, token, url string, status int, part string) error {
-	ctx, cancel := context.WithTimeout(ctx, readPatience)
-	defer cancel()
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	r.Header.Set("Authorization", "Bearer "+token)
-	r.Close = true
-	for last := "no response"; ; {
-		if res, err := http.DefaultClient.Do(r); err == nil {
-			text, err := io.ReadAll(res.Body)
-			_ = res.Body.Close() // only read
-			if err == nil && res.StatusCode == status && strings.Contains(string(text), part) {
-				return nil
-			}
-			last = fmt.Sprintf("%s: %.300s", res.Status, text)
-		}
-		if !routine.Sleep(ctx, time.Second) {
-			return fmt.Errorf("GET %s: %s; want status %d with %q", url, last, status, part)
-		}
+		r.checkThat(when+", "+what, failures[what])
 	}
 }

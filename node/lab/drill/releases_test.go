@@ -1,7 +1,6 @@
 package drill
 
 import (
-	"io"
 	"path/filepath"
 	"testing"
 	"time"
@@ -11,35 +10,53 @@ import (
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
-// TestMixedReleases goes from the release before this one to this one and back, under load, on a cluster of its own.
-func TestMixedReleases(t *testing.T) {
-	longtest.Skip(t, "it builds the release before this one")
-	r, err := findReleases(testContext(t), mustBinary(t), "", t.Logf)
-	s := &target{progress: io.Discard, lab: shared.lab, releases: r}
-	defer func() {
+// mixReleasesWith plays mixed-releases with an executable in the place of this release, on a cluster of its own.
+func mixReleasesWith(t *testing.T, binary string) Outcome {
+	t.Helper()
+	r, err := findReleases(t.Context(), binary, "", t.Logf)
+	s := &target{progress: t.Output(), releases: r}
+	t.Cleanup(func() {
 		if t.Failed() && s.environment != nil {
 			s.environment.Keep()
 		}
-		if err := s.close(testContext(t)); err != nil {
+		if err := s.close(t.Context()); err != nil {
 			t.Error(err)
 		}
-	}()
+	})
 	if lacksOlderRelease(err) {
 		t.Skip("NOT CHECKED: ", err)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
+	sc := mustFind(t, "mixed-releases")
+	sc.Before = time.Second
+	sc.After = time.Second
 	setup := cluster.Setup{Engine: mustEngine(t), NodesPerRegion: 1, CompaniesPerRegion: 1, Binary: r.older}
-	if err := s.start(testContext(t), setup, needs{}); err != nil {
+	if err := s.start(t.Context(), setup, sc.needs); err != nil {
 		t.Fatal(err)
 	}
-	s.victim, s.say = s.state.Regions[0], t.Logf
+	s.victim = s.state.Regions[0]
 	warm(t, s)
-	sc := mustFind(t, "mixed-releases")
-	sc.Before, sc.During, sc.After = time.Second, time.Second, time.Second
-	o := mustPass(t, sc, s)
-	t.Logf("%d punches, %d failed%s", o.Ledger.Sent, o.Failed, codes(o.Codes))
+	run := newRun(t, sc, s)
+	run.load.Rate = 10 // the phases need the machine
+	o, err := run.execute(t.Context())
+	if err != nil {
+		return o // its verdict has the error
+	}
+	// The runs of tests leave this part of the audit out.
+	if err := o.Ledger.CompareDays(t.Context(), binary, s.state.Database.URL, patience); err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+func TestMixedReleases(t *testing.T) {
+	longtest.Skip(t, "it builds the release before this one")
+	o := mixReleasesWith(t, mustBinary(t))
+	if err := o.Verdict(); err != nil {
+		t.Errorf("%v\n%s", err, &o)
+	}
 }
 
 func TestTheSameExecutableIsNoOlderRelease(t *testing.T) {

@@ -45,7 +45,7 @@ func mustSabotage(t *testing.T, build func(ctx context.Context, dir string, flag
 	if err := os.WriteFile(file, overlay, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	binary, err := build(testContext(t), dir, "-overlay="+file)
+	binary, err := build(t.Context(), dir, "-overlay="+file) // a patch at the bottom of the imports compiles the whole product
 	if err != nil {
 		t.Fatal(err)
 	}

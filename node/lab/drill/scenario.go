@@ -38,6 +38,9 @@ type needs struct {
 	terraform bool // Terraform runs the victim's nodes instead of the cluster
 	releases  bool // the release before this one, with which the cluster starts
 	workload  bool // nodes that seal periods and deliver webhooks, and a database inside the regions' networks
+	visitors  bool // nodes with a mail server, a domain for passkeys and an identity provider
+	// olderVersion is a deployment whose version has not been raised, so that a node of the release before can start.
+	olderVersion bool
 	// outside is set if the operator's own commands are enough. Then the drill can break a cluster that it did not
 	// start.
 	outside bool
@@ -216,11 +219,11 @@ func nodeScenarios() []Scenario {
 		},
 		{
 			Name:   "mixed-releases",
-			About:  "the database and then node after node go from the release before to this one, and the nodes back again",
-			Before: before, During: 5 * second, After: after,
-			Bounds: Bounds{NoneFailed: true, P99: second},
-			needs:  needs{releases: true},
-			inject: upgradeNodes, heal: rollBack,
+			About:  "the nodes are upgraded from the release before, rolled back and upgraded again, and the version is raised while one is frozen",
+			Before: before, After: after,
+			Bounds: Bounds{NoneFailed: true, P99: 3 * second}, // as for any frozen node
+			needs:  needs{releases: true, workload: true, visitors: true},
+			inject: mixReleases,
 		},
 		{
 			Name: "collector-down", About: "the collector of the traces goes away",

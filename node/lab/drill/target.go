@@ -31,6 +31,7 @@ type target struct {
 	collector   *traceview.Server // nil unless the scenario needs one
 	clocks      *clocks           // nil unless the scenario needs it
 	releases    *releases         // nil unless the scenario needs them
+	outside     *outside          // nil unless the scenario has visitors
 	ledger      *Ledger           // of the drill that runs
 	probe       *probe            // of wrongClock
 	local       string            // the folder terraform/local
@@ -159,7 +160,11 @@ func switchRegion(verb string, flags ...string) func(context.Context, *target) e
 
 // operate runs a command of an operator, who has a token and may change the database.
 func (s *target) operate(ctx context.Context, args ...string) (output []byte, err error) {
-	cmd := exec.CommandContext(ctx, s.binary, args...)
+	return s.operateWith(ctx, s.binary, args...)
+}
+
+func (s *target) operateWith(ctx context.Context, binary string, args ...string) (output []byte, err error) {
+	cmd := exec.CommandContext(ctx, binary, args...)
 	// Other accounts can read arguments, but not the environment.
 	cmd.Env = append(os.Environ(), "PUNCHCLOCK_TOKEN="+s.state.OperatorToken, "PUNCHCLOCK_DATABASE_URL="+s.state.Database.URL)
 	var text bytes.Buffer
@@ -229,14 +234,26 @@ func (s *target) start(ctx context.Context, setup cluster.Setup, n needs) (err e
 		}
 		s.clocks = &clocks{dir: dir}
 	}
+	if n.visitors {
+		if s.outside, err = startOutside(); err != nil {
+			return err
+		}
+	}
 	s.environment, err = setup.Start(ctx, s.progress, func(cfg *cluster.Config) {
 		cfg.Proxies = n.proxies
 		cfg.Networks = n.networks
 		cfg.RoundTrip = 40 * time.Millisecond
+		if n.olderVersion {
+			cfg.CreatedBy = s.releases.older
+		}
 		if n.workload {
 			cfg.Seals = true
 			cfg.PostgresInRegion = true
 			cfg.ExtraFlags = []string{"--webhook-private"}
+		}
+		if n.visitors {
+			// The visitors arrive all at once, on the nodes' own machine, which must not look like an overload.
+			cfg.ExtraFlags = slices.Concat(cfg.ExtraFlags, s.outside.nodeFlags(), []string{"--overload-wait=1h"})
 		}
 		cfg.ExtraEnv = func(node *cluster.Node) (env []string) {
 			if n.collector {
@@ -267,6 +284,9 @@ func (s *target) close(ctx context.Context) (err error) {
 	}
 	if s.collector != nil {
 		err = errors.Join(err, s.collector.Close(context.WithoutCancel(ctx)))
+	}
+	if s.outside != nil {
+		s.outside.close()
 	}
 	if s.clocks != nil {
 		err = errors.Join(err, os.RemoveAll(s.clocks.dir))
