@@ -3,8 +3,8 @@ package node
 import (
 	"context"
 
-	"github.com/punchclock/punchclock/node/internal/upgrading"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/upgrading"
 )
 
 // startUpgrading counts the rollback window, and corrects companies once the deployment's version has risen.

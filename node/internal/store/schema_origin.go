@@ -69,7 +69,7 @@ func (o origin) setVersion(ctx context.Context, tx pgx.Tx) error {
 	if err != nil || (stored != "" && o == recentRelease) {
 		return err
 	}
-	_, err = editUpgrade(ctx, tx, func(s *UpgradeState) error {
+	_, err = editUpgrade(ctx, tx, func(s *UpgradeState) {
 		if o == unused && stored == "" {
 			s.JSONChanges = false // no changefeed can be reading yet
 		}
@@ -78,7 +78,6 @@ func (o origin) setVersion(ctx context.Context, tx pgx.Tx) error {
 		} else {
 			s.Raise()
 		}
-		return nil
 	})
 	return err
 }

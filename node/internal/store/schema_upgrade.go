@@ -132,19 +132,28 @@ func (s *UpgradeState) Raise() {
 	s.Window = upgrade.Window{}
 }
 
-// EditUpgrade changes the state of the upgrade under a lock, and returns the new state. edit may run more than once.
+// EditUpgrade changes the state of the upgrade under a lock, and returns the new state. edit may run more than once. If it returns an
+// error, the state stays as it was.
 func (db *DB) EditUpgrade(ctx context.Context, edit func(*UpgradeState) error) (s UpgradeState, err error) {
+	// The refusal goes around the transaction, which would take an error without a code for a failure and retry it.
+	var refusal error
 	err = db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
-		s, err = editUpgrade(ctx, tx, edit)
+		s, err = editUpgrade(ctx, tx, func(state *UpgradeState) {
+			edited := *state
+			if refusal = edit(&edited); refusal == nil {
+				*state = edited
+			}
+		})
 		return err
 	})
-	if err == nil {
-		db.upgrade.Store(new(s.Upgrade))
+	if err != nil {
+		return s, err
 	}
-	return s, err
+	db.upgrade.Store(new(s.Upgrade))
+	return s, refusal
 }
 
-func editUpgrade(ctx context.Context, tx pgx.Tx, edit func(*UpgradeState) error) (UpgradeState, error) {
+func editUpgrade(ctx context.Context, tx pgx.Tx, edit func(*UpgradeState)) (UpgradeState, error) {
 	if _, _, err := lockControl(ctx, tx, windowControl); err != nil {
 		return UpgradeState{}, err
 	}
@@ -153,9 +162,7 @@ func editUpgrade(ctx context.Context, tx pgx.Tx, edit func(*UpgradeState) error)
 		return before, err
 	}
 	after := before
-	if err := edit(&after); err != nil {
-		return before, err
-	}
+	edit(&after)
 	// Every node reads the version each second, and on CockroachDB would wait for each write of it.
 	if after.Upgrade != before.Upgrade {
 		if err := setControlJSON(ctx, tx, upgradeControl, after.Upgrade); err != nil {

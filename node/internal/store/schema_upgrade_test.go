@@ -1,6 +1,7 @@
 package store
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -84,6 +85,23 @@ func TestNothingNewEntersADeploymentThatCanRollBack(t *testing.T) {
 		}
 		if open, err := raised.open(s.ctx, company); !open {
 			t.Errorf("the refusal closed the company (%v)", err)
+		}
+	})
+}
+
+func TestARefusedEditOfTheUpgradeIsNotRetried(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		refusal := errors.New("an older node runs")
+		attempts := 0
+		_, err := s.EditUpgrade(s.ctx, func(state *UpgradeState) error {
+			if attempts++; attempts > 3 { // the relay may inject conflicts
+				return nil
+			}
+			state.JSONChanges = true
+			return refusal
+		})
+		if stored, _ := s.UpgradeState(s.ctx); !errors.Is(err, refusal) || stored.JSONChanges {
+			t.Errorf("after %d attempts the edit returned %v and stored %+v, want the refusal and no change", attempts, err, stored)
 		}
 	})
 }
