@@ -11,7 +11,6 @@
 package rezone
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
@@ -86,7 +85,10 @@ func (s Step) findIn(t *attendance.Timeline, days []attendance.Day) (found []Mis
 	for i := range t.Punches {
 		p := &t.Punches[i]
 		shown := fileTime(p)
-		date := cmp.Or(dates[p.ID], attendance.DateOf(shown))
+		date, counted := dates[p.ID]
+		if !counted {
+			date = attendance.DateOf(shown)
+		}
 		if date < max(s.From, t.From) || date > min(s.To, t.To) {
 			continue
 		}
