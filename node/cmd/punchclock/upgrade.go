@@ -22,7 +22,7 @@ type upgradeCommand struct {
 	Check    upgradeCheckCommand    `cmd:"" help:"Check whether the previous release can still be installed. Exit status 1: the version has been raised."`
 	Finalize upgradeFinalizeCommand `cmd:"" help:"Raise the deployment's version now, which ends the time for a rollback. Use the migrator's account."`
 	Hold     upgradeHoldCommand     `cmd:"" help:"Keep the deployment's version from rising by itself. Use the migrator's account."`
-	Resume   upgradeResumeCommand   `cmd:"" help:"End a hold. Use the migrator's account."`
+	Resume   upgradeResumeCommand   `cmd:"" help:"End a hold. If the rollback window has passed meanwhile, the version rises within seconds. Use the migrator's account."`
 }
 
 type upgradeStatusCommand struct{ database }
@@ -72,7 +72,7 @@ func (c *upgradeCheckCommand) Run(ctx context.Context, out io.Writer) error {
 
 type upgradeFinalizeCommand struct {
 	database
-	Force   bool   `help:"Raise the version although an older node is seen, or nothing can tell. Such a node then takes only punches."`
+	Force   bool   `help:"Raise the version although an older node is seen, or nothing can tell. Such a node still takes punches, but cannot show or calculate hours."`
 	Changes string `enum:"keep,compact,json" default:"keep" help:"Instead of raising the version, choose the format of new rows in the table changes: compact, or json for a changefeed on that table."`
 }
 

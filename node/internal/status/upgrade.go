@@ -26,7 +26,7 @@ func (r *Reporter) upgrade(ctx context.Context) (*adminapi.Upgrade, error) {
 	}
 	members := r.Cluster.Snapshot().Members()
 	if i := slices.IndexFunc(members, routing.IsOlder); i >= 0 {
-		shown.Summary = "the node " + members[i].Node + " runs an older release, and so takes only punches: upgrade it"
+		shown.Summary = "the node " + members[i].Node + " runs an older release, which takes punches but cannot show or calculate hours: upgrade it"
 		return shown, nil
 	}
 	left, err := r.uncorrected.get(r.Clock(), r.Tempo.Poll(scannedAge), func() (int, error) { return r.DB.CountUncorrected(ctx) })

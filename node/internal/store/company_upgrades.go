@@ -13,8 +13,8 @@ import (
 )
 
 // A company's upgrade.Record is a row of settings, under a date that no version of the settings can have. It lies in that table
-// because it is also the fence against older releases: their nodes read all of a company's settings before they calculate or change
-// anything, and refuse if one row has a rules version that they do not know. The row's changed_at makes them drop their cached rules.
+// because it is also the fence against older releases: their nodes read all of a company's settings before they calculate hours or
+// change rules, and refuse if one row has a rules version that they do not know. The row's changed_at makes them drop their cached rules.
 // Punches read no settings, and so are not fenced.
 const (
 	recordDate = `'1969-12-31'::date`

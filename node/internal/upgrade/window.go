@@ -81,6 +81,8 @@ func (w Window) Describe(now time.Time) string {
 		return "the count begins when no older node runs, such as " + w.Older
 	case w.Unseen != "":
 		return "the count begins when a node runs in the region " + w.Unseen
+	case !w.End().After(now):
+		return "the window has passed, so the version rises within seconds"
 	}
 	return "the version rises by itself at " + w.End().UTC().Format(time.RFC3339)
 }

@@ -25,7 +25,7 @@ func TestWrongTargetsAreRefused(t *testing.T) {
 		requests = append(requests, adding(url, "day"))
 	}
 	for _, r := range requests {
-		if _, err := r.Decide(nil, true); punch.CodeOf(err) != punch.Invalid {
+		if _, err := r.Decide(nil); punch.CodeOf(err) != punch.Invalid {
 			t.Errorf("%.60q for %v: got %v, want it refused as invalid", r.Target.URL, r.Target.Kinds, err)
 		}
 	}
@@ -34,7 +34,7 @@ func TestWrongTargetsAreRefused(t *testing.T) {
 func FuzzAnAcceptedURLHasHTTPSAndAHost(f *testing.F) {
 	f.Add(site + "in?key=1")
 	f.Fuzz(func(t *testing.T, url string) {
-		w, err := adding(url, "day").Decide(nil, true)
+		w, err := adding(url, "day").Decide(nil)
 		if err == nil && (w.Host() == "" || !strings.HasPrefix(strings.ToLower(url), "https://")) {
 			t.Errorf("%q was accepted with the host %q", url, w.Host())
 		}
@@ -53,7 +53,7 @@ func TestWhoeverChangesTheURLBecomesTheMaker(t *testing.T) {
 	all := []Webhook{{Name: "hr", URL: site, MadeBy: "olga"}}
 	for url, want := range map[string]string{site: "olga", site + "mine": "omar"} {
 		r := Request{Op: Change, Name: "hr", Target: Target{URL: url, Kinds: Kinds}, By: "omar"}
-		if got, err := r.Decide(all, true); err != nil || got.MadeBy != want {
+		if got, err := r.Decide(all); err != nil || got.MadeBy != want {
 			t.Errorf("after a change to %s the maker is %q, %v; want %s", url, got.MadeBy, err, want)
 		}
 	}

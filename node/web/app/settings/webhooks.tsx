@@ -57,10 +57,7 @@ function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; on
       {secret ? (
         <ShownOnce warning={t("once")} text={secret} />
       ) : (
-        <Form
-          onSubmit={save}
-          onCancel={onClose}
-        >
+        <Form onSubmit={save} onCancel={onClose}>
           {!old && (
             <Field label={word("thingName")} hint={t("name_hint")}>
               <input name="webhook" required maxLength={64} autocomplete="off" dir="ltr" />
