@@ -67,7 +67,7 @@ func (l *factLoader) queueUse(badges []string, from, to attendance.Date, hours *
 	var badge string
 	var at time.Time
 	q := l.v.tx.Queue(l.db.byKey(punchesByKey), l.v.home, companies, badges, days)
-	forEach(q, []any{nil, &badge, nil, nil, &at, nil, nil, nil, nil, nil, nil, nil, nil}, func() error {
+	forEach(q, []any{nil, &badge, nil, nil, &at, nil, nil, nil, nil, nil, nil, nil, nil, nil}, func() error {
 		hours.Punched[badge] = append(hours.Punched[badge], at)
 		return nil
 	})

@@ -66,10 +66,14 @@ func (v *companyView) write(by access.Actor, p *change.Plan) (err error) {
 	if err != nil { // the function document could not encode a record, or rule was refused
 		return err
 	}
+	return v.writeRecords(p)
+}
+
+// writeRecords queues the statements for the records that are not in the tables of the roster.
+func (v *companyView) writeRecords(p *change.Plan) error {
 	if err := v.writeDocuments(p); err != nil {
 		return err
 	}
-
 	for _, c := range p.Entries {
 		if err := v.putBalanceEntry(c.Key, c.New); err != nil {
 			return err

@@ -201,7 +201,9 @@ func aWaitingMigrationGivesWay(t *testing.T, s *testStore) {
 	s.must(err)
 	s.must(errorOf(forgotten.Exec(s.ctx, `BEGIN; SELECT count(*) FROM days`)))
 	migrated := make(chan error, 1)
-	go func() { migrated <- errorOf(Migrate(s.ctx, s.cfg.URL, nil, testDeps().Log)) }()
+	go func() {
+		migrated <- errorOf(Migration{URL: s.cfg.URL, Log: testDeps().Log, NodesStopped: true}.Run(s.ctx))
+	}()
 	waits := func() (waiting bool) {
 		s.must(s.admin.QueryRow(s.ctx, `SELECT count(*) > 0 FROM pg_locks WHERE relation = 'days'::regclass AND NOT granted`).Scan(&waiting))
 		return waiting

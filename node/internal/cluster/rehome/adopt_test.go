@@ -72,8 +72,8 @@ func TestACompanyPassesToAnotherDeployment(t *testing.T) {
 		<-punching
 		adopted, err := s.Adopt(s.ctx, old.DB, company, "eu-west")
 		kept := <-refused
-		if err != nil || adopted.Punches != len(items) || adopted.Rows != 26*attendanceRows+2 {
-			t.Fatalf("Adopt = %+v, %v; want %d punches and %d other rows", adopted, err, len(items), 26*attendanceRows+2)
+		if err != nil || adopted.Punches != len(items) || adopted.Rows != 26*attendanceRows+3 {
+			t.Fatalf("Adopt = %+v, %v; want %d punches and %d other rows", adopted, err, len(items), 26*attendanceRows+3)
 		}
 		s.wantReceipts(items, receipts)
 		if found, err := s.FindSessions(s.ctx, []string{company}); err != nil || len(found) != 1 { // the kiosk stays signed in

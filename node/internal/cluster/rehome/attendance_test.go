@@ -128,7 +128,7 @@ func TestAMoveCarriesEveryTable(t *testing.T) {
 		s.fillAttendance(other, "us-east")
 		before, others := s.contents(company), s.contents(other)
 		items, receipts := s.fill(company, 15)
-		const rows = 26*attendanceRows + 1
+		const rows = 26*attendanceRows + 2 // with the audit entry of its creation, and its record of upgrades
 		small := rehome.Config{Batch: 10, Parallel: 1}
 		r, err := s.mover(small).Company(s.ctx, company, "eu-west")
 		if err != nil || r.Rows != 15 || r.Attendance != rows || s.where(company).Carrying() {

@@ -190,6 +190,7 @@ func (m *killableStore) Finish(ctx context.Context, which region.Move) (bool, er
 func TestAnotherMoverContinues(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		company := s.company("us-east")
+		s.exec(`DELETE FROM settings WHERE company_id = $1`, company) // its record of upgrades, so that only punches are carried
 		items, receipts := s.fill(company, 15)
 		homes := []region.Name{"us-east", "eu-west"}
 		for calls := 1; ; calls++ {
