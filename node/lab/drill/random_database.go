@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 )
 
@@ -121,10 +122,7 @@ func (r *randomRun) holdLock(ctx context.Context, f *fault, hold func()) error {
 	return nil
 }
 
-// repeatedMigrations is how many of the newest migrations the fault "migration" runs.
-const repeatedMigrations = 2
-
-// migrate runs the newest migrations again. They find their columns and indexes in place, since the nodes need those, but they
+// migrate runs this release's migrations again. They find their columns and indexes in place, since the nodes need those, but they
 // take the same locks as in an upgrade.
 func (r *randomRun) migrate(ctx context.Context, _ *fault, hold func()) error {
 	hold()
@@ -133,7 +131,7 @@ func (r *randomRun) migrate(ctx context.Context, _ *fault, hold func()) error {
 	var newest []int64
 	return r.insist(ctx, func() error {
 		if len(newest) == 0 {
-			newest = probeRows(ctx, &probe, pgx.RowTo[int64], `SELECT version_id FROM goose_db_version ORDER BY 1 DESC LIMIT $1`, repeatedMigrations)
+			newest = probeRows(ctx, &probe, pgx.RowTo[int64], `SELECT version_id FROM goose_db_version WHERE version_id > $1`, upgrade.PreviousSchema)
 		}
 		const forget = `WITH gone AS (DELETE FROM goose_db_version WHERE version_id = ANY ($1)) SELECT 1`
 		if len(newest) == 0 || len(probeRows(ctx, &probe, pgx.RowTo[int], forget, newest)) == 0 {
