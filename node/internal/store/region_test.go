@@ -55,6 +55,7 @@ func removeAndAddRegion(t *testing.T, db *testStore) {
 	db.exec(`UPDATE companies SET home_region = 'us-east', moving_from = 'ap-south' WHERE company_id = $1`, company)
 	wantObstacles(t, db, "ap-south", append([]string{"companies that left, with rows still here: 1, such as " + company}, three...)...)
 	db.exec(`DELETE FROM audit WHERE company_id = $1`, company)
+	db.exec(`DELETE FROM settings WHERE company_id = $1`, company) // its record of upgrades
 	db.exec(`DELETE FROM companies WHERE company_id = $1`, company)
 	wantObstacles(t, db, "ap-south", append([]string{"table homes has rows here of companies that are not of this region"}, three...)...)
 	if db.Engine == CockroachDB {
