@@ -29,18 +29,22 @@ type payExportQuery struct {
 	exportQuery
 	layout, language string
 	acceptIncomplete bool
+	exclude          []string
 	group            payroll.Group
 }
 
 func (q *payExportQuery) look() board.Look { return board.Look{Fresh: true, Nearby: !q.Primary} }
 
 func parsePayExportQuery(c *call) (q payExportQuery, err error) {
-	p := c.parameters("from", "to", "format", "layout", "language", "accept_incomplete", "teams", "sites", "except", "fresh")
+	p := c.parameters("from", "to", "format", "layout", "language", "accept_incomplete", "exclude", "teams", "sites", "except", "fresh")
 	q.ExportQuery = feed.ExportQuery{Company: c.caller.Company, What: "payroll", Format: "xlsx", Primary: p.flag("fresh")}
 	q.layout = p.text("layout")
 	q.language = cmp.Or(p.text("language"), "en")
 	q.acceptIncomplete = p.flag("accept_incomplete")
 	q.group = p.payGroup()
+	q.exclude, err = payroll.ParseExclusions(p.values.Get("exclude"))
+	p.fail(err)
+	q.Excluded = strings.Join(q.exclude, ", ")
 	if q.layout != "" {
 		q.Format = "csv"
 	}
@@ -49,6 +53,8 @@ func parsePayExportQuery(c *call) (q payExportQuery, err error) {
 		p.fail(punch.InvalidField("format", "must be xlsx or csv"))
 	case q.Format != "csv" && q.layout != "":
 		p.fail(punch.InvalidField("layout", "applies only to the format csv"))
+	case q.layout == "" && q.exclude != nil:
+		p.fail(punch.InvalidField("exclude", "applies only to a saved layout, because the standard files have every amount"))
 	case !slices.Contains(payroll.Languages, q.language):
 		p.fail(punch.InvalidField("language", "must be one of %s", strings.Join(payroll.Languages, ", ")))
 	}
@@ -84,7 +90,7 @@ func (a *API) exportPayroll(c *call) (reply, error) {
 // sendPayroll streams the payroll file. It returns an error only if the response has not begun. After a later error it
 // aborts the connection.
 func (a *API) sendPayroll(c *call, q *payExportQuery) error {
-	layout, err := a.savedLayout(c, q.layout)
+	layout, err := a.savedLayout(c, q)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,8 @@ import (
 
 type wireLayouts struct {
 	Layouts payroll.Layouts `json:"layouts"`
+	// TemplateExcludes lies beside the layouts, so that a layout can be saved again as it was read.
+	TemplateExcludes map[string][]string `json:"template_excludes,omitempty"`
 }
 
 func (a *API) layouts(c *call) (all payroll.Layouts, err error) {
@@ -22,8 +24,9 @@ func (a *API) layouts(c *call) (all payroll.Layouts, err error) {
 	return all, err
 }
 
-// savedLayout returns the company's layout with an id, or nil if the id is empty.
-func (a *API) savedLayout(c *call, id string) (*payroll.Layout, error) {
+// savedLayout returns the layout that an export names, with the export's own exclusions, or nil if it names none.
+func (a *API) savedLayout(c *call, q *payExportQuery) (*payroll.Layout, error) {
+	id := q.layout
 	if id == "" {
 		return nil, nil
 	}
@@ -37,7 +40,7 @@ func (a *API) savedLayout(c *call, id string) (*payroll.Layout, error) {
 	case all[id].Validate() != nil:
 		return nil, punch.Retryable(punch.Unavailable, 0, "this node does not understand the layout; ask another one, or save it again", nil)
 	}
-	return all[id], nil
+	return all[id].Excluding(q.exclude), nil
 }
 
 func (a *API) listLayouts(c *call) (reply, error) {
@@ -48,7 +51,7 @@ func (a *API) listLayouts(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerEditable(wireLayouts{all}, 0, all.Version())
+	return c.answerEditable(wireLayouts{all, all.TemplateExcludes()}, 0, all.Version())
 }
 
 func (a *API) changeLayout(c *call) (reply, error) {
@@ -69,7 +72,7 @@ func (a *API) changeLayout(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	return c.answerSaved(wireLayouts{plan.Layouts}, plan.Layouts.Version())
+	return c.answerSaved(wireLayouts{plan.Layouts, plan.Layouts.TemplateExcludes()}, plan.Layouts.Version())
 }
 
 func (a *API) listPayAmounts(c *call) (reply, error) {

@@ -25,6 +25,7 @@ type chosenRun struct {
 	calendar payroll.Calendar
 	signsOff bool
 	restored time.Time // the latest restore of the database, or zero
+	layouts  payroll.Layouts
 }
 
 // withPayRun calls do with the pay run that contains the query parameter date, which defaults to today. Its calendar
@@ -46,7 +47,7 @@ func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do fu
 		return p.err
 	}
 	return a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		profile, err := a.store.PayProfile(c.ctx, home, c.caller.Company, since)
+		profile, layouts, err := a.store.PayProfile(c.ctx, home, c.caller.Company, since)
 		if err != nil {
 			return err
 		}
@@ -65,7 +66,7 @@ func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do fu
 		if err != nil {
 			return err
 		}
-		return do(&chosenRun{calendar.On(date), home, co, calendar, profile.SignsOff(), restored})
+		return do(&chosenRun{calendar.On(date), home, co, calendar, profile.SignsOff(), restored, layouts})
 	})
 }
 
@@ -121,6 +122,8 @@ type wireChecklist struct {
 	payroll.Marked
 	OwnPay       payroll.OwnPayItems `json:"own_pay,omitzero"`
 	Misplaced    rezone.List         `json:"misplaced_punches,omitzero"`
+	Unanswered   payroll.Questions   `json:"unanswered,omitzero"`
+	Debts        payroll.Debts       `json:"bank_debts,omitzero"`
 	EndsAt       string              `json:"ends_at"`
 	Ended        bool                `json:"ended"`
 	Computing    bool                `json:"computing"`
@@ -154,6 +157,8 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		}
 		w.RestoredAt = r.co.paidBefore(r.Run, r.restored)
 		w.OwnPay = a.ownPay(c, r, end)
+		w.Debts = a.bankDebts(c, r)
+		w.Unanswered = a.layoutQuestions(c, r)
 		w.Misplaced = a.misplacedPunches(c, r, &open.Unsettled)
 		return w, nil
 	})

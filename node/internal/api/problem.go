@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
@@ -53,6 +54,8 @@ type wireProblem struct {
 
 	Fault  *table.Error      `json:"fault,omitzero"`  // what is wrong with an imported file
 	Result *wireRosterResult `json:"result,omitzero"` // what an import did before it stopped part way
+
+	Unanswered []payroll.Unanswered `json:"unanswered,omitempty"` // what the layout of a refused export lacks
 }
 
 // problemType is the prefix of a problem's type. It never changes.
@@ -71,7 +74,7 @@ func newProblem(e *punch.Error, traceID string) wireProblem {
 	problem := wireProblem{
 		Type: problemType + string(e.Code), Title: refusals[e.Code].title, Status: status,
 		Detail: detail, Code: e.Code, Final: e.Code.Final(), Field: e.Field,
-		RetryAfter: retryAfter(e), TraceID: traceID, Fault: fileFault(e.Err),
+		RetryAfter: retryAfter(e), TraceID: traceID, Fault: fileFault(e.Err), Unanswered: payroll.UnansweredOf(e.Err),
 	}
 	if errors.Is(e.Err, errMisspelt) {
 		problem.Status = http.StatusBadRequest

@@ -87,12 +87,14 @@ func storeLayouts(s *site) func() {
 	s.call(s.manager, "PUT", "/v1/company", `{"name":"Café Nord","pay_period":{"rhythm":"weekly"},"setup_done":true}`)
 	s.call(s.manager, "PUT", "/v1/source-names/gate-1", `{"name":"Tür B"}`)
 	s.watchGet(payroll, "/v1/payroll/layouts", "Löhne")
-	s.watchGet(payroll, export, "ben;Ben O’Connor")
+	s.watch("GET "+export, "ben;Ben O’Connor", func() string { return s.exportLayout(payroll, export) })
 	s.watchGet(s.manager, "/v1/company?fresh=1", "Café Nord")
 	s.watchGet(s.manager, "/v1/source-names", "Tür B")
 	return func() {
 		// All layouts share one document, so saving another rewrites the release's.
 		s.call(payroll, "PUT", "/v1/payroll/layouts/other", strings.NewReplacer(";", `\t`, "Löhne", "Other").Replace(layout))
-		s.shows(payroll, export, "ben;Ben O’Connor")
+		if got := s.exportLayout(payroll, export); !strings.Contains(got, "ben;Ben O’Connor") {
+			s.Errorf("GET %s lacks Ben:\n%s", export, got)
+		}
 	}
 }

@@ -173,13 +173,15 @@ func storePayouts(s *site) func() {
 	balances := fmt.Sprintf("/v1/employees/greta/leave-balances?year=%d", year)
 	export := "/v1/payroll/export?layout=payouts&fresh=1&accept_incomplete=1&from=" + date(openDay) + "&to=" + date(openDay)
 	s.watchGet(s.manager, balances, `"remaining":5,`) // The three carried days have expired.
-	s.watchGet(payroll, export, "greta;2,00")
+	s.watch("GET "+export, "greta;2,00", func() string { return s.exportLayout(payroll, export) })
 	return func() {
 		s.call(s.manager, "POST", entries, paid) // A form that is sent again must not pay twice.
 		s.refuses(http.StatusConflict, s.manager, "POST", entries, payout(6))
 		s.call(s.manager, "POST", entries, payout(4))
 		s.shows(s.manager, balances, `"remaining":1,`)
-		s.shows(payroll, export, "greta;6,00")
+		if got := s.exportLayout(payroll, export); !strings.Contains(got, "greta;6,00") {
+			s.Errorf("GET %s lacks Greta's six days:\n%s", export, got)
+		}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -367,6 +368,19 @@ func (s *site) watch(name, marker string, read func() string) {
 func (s *site) watchGet(token, path, marker string) {
 	s.watch("GET "+path, marker, func() string { return s.call(token, "GET", path, "") })
 }
+
+// exportLayout downloads an export through a layout. If this release asks about amounts that the layout lacks, it sends the
+// answer that the refusal gives, which earlier releases would not accept.
+func (s *site) exportLayout(token, path string) string {
+	s.Helper()
+	status, response := s.request(token, "GET", path, "")
+	if status == http.StatusOK {
+		return response
+	}
+	return s.call(token, "GET", path+"&"+exclusions.FindString(response), "")
+}
+
+var exclusions = regexp.MustCompile(`exclude=[^"]+`)
 
 func (s *site) watchCommand(marker string, args ...string) {
 	s.watch(strings.Join(args[:2], " "), marker, func() string { return s.run(args...) })

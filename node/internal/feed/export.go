@@ -80,6 +80,8 @@ type ExportQuery struct {
 	Start, End time.Time
 	// Primary reads the rows from the database's primary even if a local standby has them.
 	Primary bool
+	// Excluded names, for the audit log, the payable amounts that the caller has accepted to go without.
+	Excluded string
 }
 
 // Exports maps the name of each export to its CSV columns.

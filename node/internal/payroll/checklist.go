@@ -1,6 +1,7 @@
 package payroll
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -53,4 +54,27 @@ type Marked struct {
 	UnknownJob     Items `json:"unknown_job,omitzero"`
 	UnassignedJob  Items `json:"unassigned_job,omitzero"`
 	OtherSiteRules Items `json:"other_site_rules,omitzero"`
+}
+
+// Debt is a negative account of banked overtime. No run deducts it from pay.
+type Debt struct {
+	Employee string `json:"employee"`
+	Name     string `json:"name,omitempty"`
+	Balance  int64  `json:"balance_seconds"`
+}
+
+// Debts counts the debts at the end of a run and names the largest.
+type Debts struct {
+	Count int    `json:"count"`
+	First []Debt `json:"first"`
+	// Incomplete says that not all accounts could be read in time.
+	Incomplete bool `json:"incomplete,omitzero"`
+}
+
+// Add counts a debt.
+func (all *Debts) Add(d Debt) {
+	all.Count++
+	all.First = append(all.First, d)
+	slices.SortStableFunc(all.First, func(a, b Debt) int { return cmp.Compare(a.Balance, b.Balance) })
+	all.First = all.First[:min(len(all.First), MaxItems)]
 }

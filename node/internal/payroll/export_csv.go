@@ -40,14 +40,14 @@ func (r *Export) CSV(l *Layout) (_ *CSV, err error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := l.checkAnswered(s); err != nil {
+		return nil, err
+	}
 	if l == nil {
 		l = &Layout{Separator: ",", DecimalMark: "."}
 		for _, field := range slices.Concat(personFields, s.amounts.columns(), periodFields, s.amounts.lastColumns()) {
 			l.Columns = append(l.Columns, Field{field, field})
 		}
-	}
-	if err := l.checkBank(s.amounts); err != nil {
-		return nil, err
 	}
 	f := &CSV{Complete: r.complete(s.openDays), run: r, layout: l, spool: s}
 	return f, f.Write((*byteCount)(&f.Size))

@@ -63,6 +63,10 @@ type Layout struct {
 	OmitEmpty bool `json:"omit_empty,omitzero"`
 	// FileName is the name of the download, in which {from} and {to} stand for the dates.
 	FileName string `json:"file_name,omitzero"`
+	// Excludes are the payable amounts, or groups of them, that are paid in another way and so need no column or pay code.
+	Excludes []string `json:"excludes,omitempty"`
+
+	sent []string // the exclusions of one request
 }
 
 // FileName returns the name that a layout gives the export's file, or "" if it gives none.
@@ -146,7 +150,7 @@ func (l *Layout) Validate() error {
 			return punch.InvalidField("pay_codes", "lists %.80q twice, which would pay it twice", code.Field)
 		}
 	}
-	return nil
+	return checkExclusions("excludes", l.Excludes)
 }
 
 func has(list []Field, field string) bool {

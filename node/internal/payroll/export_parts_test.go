@@ -47,6 +47,7 @@ func twoSites() *Export {
 
 func layoutOf(columns string, codes ...Field) *Layout {
 	l := &Layout{Name: "Parts", Separator: ",", DecimalMark: ".", OmitHeader: true, PayCodes: codes, AmountsRow: true}
+	l.Excludes = []string{summary.RegularHours, summary.OvertimeHours, summary.AbsenceHours, summary.HolidayHours}
 	for field := range strings.FieldsSeq(columns) {
 		l.Columns = append(l.Columns, Field{field, field})
 	}

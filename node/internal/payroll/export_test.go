@@ -58,6 +58,7 @@ func coded() *Layout {
 	return &Layout{
 		Name: "Wages", Separator: ";", DecimalMark: ",", Columns: []Field{{"name", "=N"}, {payCode, "C"}, {quantity, "Q"}},
 		PayCodes: []Field{{summary.RegularHours, "010"}, {summary.OtherOvertime, "@2"}, {"absence_hours:sick", "010"}, {"premium_hours:night", "3"}},
+		Excludes: []string{"overtime_hours:1.5"},
 	}
 }
 
@@ -89,7 +90,7 @@ func TestCSV(t *testing.T) {
 			"absence_hours:sick,absence_days:sick,adjusted_hours,unrounded_hours,break_hours,planned_hours,from,to,complete,complete_until,outstanding,holiday_hours,holiday_worked_hours\r\n" +
 			`1,"a,=1",,8.00,0.50,1.00,-0.50,8.50,4.00,4.00,0.50,-0.50,9.03,0.00,0.00,2026-03-01,2026-03-31,true,2026-04-01T00:00:00Z,` + ",0.00,0.00\r\n",
 		coded(): "'=N;C;Q\r\na,'=1;010;12,00\r\na,'=1;'@2;-0,50\r\n",
-		{Separator: ",", DecimalMark: ",", OmitHeader: true, Columns: []Field{{summary.WorkedHours, "W"}}}: "\"8,50\"\r\n",
+		{Separator: ",", DecimalMark: ",", OmitHeader: true, Columns: []Field{{summary.WorkedHours, "W"}}, Excludes: []string{summary.AbsenceHours}}: "\"8,50\"\r\n",
 	} {
 		if got, _ := csvOf(t, runOf(1, mixed), layout); got != want {
 			t.Errorf("layout %v:\n got %q\nwant %q", layout, got, want)

@@ -188,7 +188,11 @@ func (db *DB) AuditExport(ctx context.Context, by access.Actor, home string, q f
 		if err != nil {
 			return err
 		}
-		return writeAudit(ctx, by, tx, home, q.Company, audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", q.What, q.From, q.To)})
+		what := q.What
+		if q.Excluded != "" {
+			what += " excluding " + q.Excluded
+		}
+		return writeAudit(ctx, by, tx, home, q.Company, audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", what, q.From, q.To)})
 	})
 }
 

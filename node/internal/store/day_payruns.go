@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
@@ -98,15 +99,18 @@ func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.
 	return open, err
 }
 
-// PayProfile returns the company's profile. In the same round trip it reads the rules and PeriodsSince into the request's
-// memo.
-func (db *DB) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, err error) {
+// PayProfile returns the company's profile, without SetupDone, and its saved layouts. In the same round trip it reads the rules
+// and PeriodsSince into the request's memo.
+func (db *DB) PayProfile(ctx context.Context, home, company string, since attendance.Date) (profile settings.Profile, layouts payroll.Layouts, err error) {
 	fresh := board.Look{Fresh: true}
 	var rules agedRules
 	var periods laterPeriods
 	var restored time.Time
 	_, err = db.readCompany(ctx, home, company, fresh, func(_ context.Context, v *companyView) error {
-		v.queueProfile(&profile)
+		profile = defaultProfile()
+		layouts = nil
+		v.queueStoredProfile(&profile)
+		v.queueDocument(change.LayoutsDocument, &layouts)
 		v.queueCompanyRules(&rules.Company)
 		v.queueLaterPeriods(since, &periods)
 		v.queueLatestRestore(&restored)
@@ -117,7 +121,7 @@ func (db *DB) PayProfile(ctx context.Context, home, company string, since attend
 		memoize(ctx, periodsKey(company), periods)
 		memoize(ctx, latestRestoreKey{}, restored)
 	}
-	return profile, err
+	return profile, layouts, err
 }
 
 // FirstWorkDate returns the first date on which somebody worked or was on leave, or zero. Other days do not count,

@@ -17,6 +17,7 @@ const (
 	CorrectedRules   Feature = "corrected_rules"
 	SenderTeams      Feature = "sender_teams"
 	MisplacedPunches Feature = "misplaced_punches"
+	LayoutExcludes   Feature = "layout_excludes"
 )
 
 // Row says what a feature adds to what PreviousRelease knows.
@@ -38,6 +39,7 @@ var Table = []Row{
 	{Feature: CorrectedRules, Members: []string{RecordDocument, "statements.rules.upgrades"}},
 	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
 	{Feature: MisplacedPunches, Routes: []string{"POST /v1/pay-runs/misplaced-punches"}},
+	{Feature: LayoutExcludes, Members: []string{"company_documents/export_layouts.*.excludes"}},
 }
 
 // senderTeamsInDays are the places where a day repeats the column. They are empty as long as the column is.

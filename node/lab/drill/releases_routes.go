@@ -106,13 +106,14 @@ type visit struct {
 }
 
 // stopsOf returns all nodes that a route must be sent to. The older node is spared a new route only if that route waits for the
-// raise or merely reads, so a new writing route that the upgrade's table does not list fails there.
+// raise or merely reads, so a new writing route that the upgrade's table does not list fails there. Each of
+// routes.WithNewMembers counts as a route of its own, which waits.
 func (it *itinerary) stopsOf(route string) []visitor.Stop {
 	if it.older == nil {
 		return it.nodes
 	}
 	newer := it.nodes[1]
-	newer.Withholds = waitsForRaise(route)
+	newer.Withholds = waitsForRaise(route) || slices.Contains(routes.WithNewMembers, route)
 	if newer.Withholds || (onlyReads(route) && it.older.RouteOf(route) != route) {
 		return []visitor.Stop{newer}
 	}
@@ -126,7 +127,10 @@ func onlyReads(route string) bool { return strings.HasPrefix(route, http.MethodG
 func (it *itinerary) plan(choose func(writes int) int) func(request string) []visitor.Stop {
 	writes := 0
 	return func(request string) []visitor.Stop {
-		route := it.contract.RouteOf(request)
+		route := request
+		if !slices.Contains(routes.WithNewMembers, request) {
+			route = it.contract.RouteOf(request)
+		}
 		stops := it.stopsOf(route)
 		if !onlyReads(route) {
 			stops = []visitor.Stop{stops[choose(writes)%len(stops)]}
@@ -141,9 +145,10 @@ func (it *itinerary) plan(choose func(writes int) int) func(request string) []vi
 	}
 }
 
-// checkComplete returns an error for each writing route, and each route of the upgrade's table, that a node did not get.
+// checkComplete returns an error for each writing route, each route of the upgrade's table and each request with a new member that a
+// node did not get.
 func (it *itinerary) checkComplete() error {
-	required := it.contract.Writing
+	required := slices.Concat(it.contract.Writing, routes.WithNewMembers)
 	for _, row := range upgrade.Table {
 		required = slices.Concat(required, row.Routes)
 	}

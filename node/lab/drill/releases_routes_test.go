@@ -12,7 +12,12 @@ import (
 
 func TestAnItineraryFollowsTheContractAndTheTable(t *testing.T) {
 	table := upgrade.Table
-	t.Cleanup(func() { upgrade.Table = table })
+	withNewMembers := routes.WithNewMembers
+	t.Cleanup(func() {
+		upgrade.Table = table
+		routes.WithNewMembers = withNewMembers
+	})
+	routes.WithNewMembers = []string{"PUT /people/tipped"}
 	upgrade.Table = []upgrade.Row{{Feature: "tips", Routes: []string{"GET /tips", "POST /tips"}}}
 	contractOf := func(paths string) *routes.Contract {
 		contract, err := routes.ParseContract([]byte("paths: {" + paths + "}"))
@@ -40,6 +45,7 @@ func TestAnItineraryFollowsTheContractAndTheTable(t *testing.T) {
 		{"GET /people/anna", []visitor.Stop{older, newer}, ""},
 		{"GET /news", []visitor.Stop{newer}, ""},
 		{"PUT /people/anna", []visitor.Stop{newer}, "newer got no PUT /people/{id}"},
+		{"PUT /people/tipped", []visitor.Stop{withheld}, "newer got no PUT /people/tipped"},
 		{"POST /tips", []visitor.Stop{withheld}, "newer got no POST /tips"},
 		{"GET /tips", []visitor.Stop{withheld}, "newer got no GET /tips"},
 	} {

@@ -1,5 +1,11 @@
 package routes
 
+const saveExclusions = "PUT /v1/payroll/layouts/excluding"
+
+// WithNewMembers are the requests of Life whose route the previous release has, but whose body has a member that waits in
+// upgrade.Table. No other step may have the same request.
+var WithNewMembers = []string{saveExclusions}
+
 // Life is the life of a small company in UTC. Before it begins, anna has punched 15 days ago and again today, and the
 // kiosk door has reported itself. Besides the values of Remember it needs these: the company's id as company, today's
 // punch as punch, two new punch ids as id and other, two new session tokens as token and phone, 64 letters as calendar, and
@@ -160,6 +166,8 @@ var Life = []Step{
 	{2, "owner", "GET /v1/import-answers", ""},
 	{5, "owner", "PUT /v1/import-answers", `{"answers":[]}`},
 	{5, "owner", "DELETE /v1/payroll/layouts/mine", ""},
+	{5, "owner", saveExclusions, `{"name":"Few","separator":";","decimal_mark":",","columns":[{"field":"name","label":"Who"}],"excludes":["absence_hours"]}`},
+	{5, "owner", "DELETE /v1/payroll/layouts/excluding", ""},
 
 	{4, "door", "GET /v1/people", ""},
 	{2, "door", "POST /v1/people/anna/pin", `{"pin":"1234"}`},

@@ -1158,6 +1158,7 @@ components:
         <<: *problem
         result: {$ref: "#/components/schemas/RosterResult"}
         fault: {$ref: "#/components/schemas/FileFault"}
+        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
   responses:
     Refused:
       description: The request failed. `code` says why, and `final` whether repeating it can help.

@@ -11,6 +11,10 @@ paths:
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
 
+        A layout must map or exclude each payable amount that is not zero for some person, site or job. Otherwise the export is
+        refused with `conflict` and the field `exclude`. The problem lists the amounts in `unanswered`, and its `detail` ends with
+        the parameter that answers it.
+
         Payouts on the dates add the amounts `payout_days:KIND`, `payout_hours:KIND` and `flexitime_payout_hours`, in the unit
         in which they were entered. Someone who left before the dates and has a payout gets a row at the end.
       parameters:
@@ -25,6 +29,12 @@ paths:
         - {name: format, in: query, description: "`csv` by default with a layout, otherwise `xlsx`.", schema: {type: string, enum: [xlsx, csv]}}
         - {name: layout, in: query, description: The id of a saved CSV layout., schema: {type: string}}
         - {name: accept_incomplete, in: query, description: Use the layout even if hours may be missing., schema: {type: string, enum: ["1"]}}
+        - name: exclude
+          in: query
+          description: |
+            Payable amounts or groups, as in a layout's `excludes`, that this download of a layout may lack. They are separated by
+            commas, and a backslash goes before a comma or a backslash within a name. The history records them.
+          schema: {type: string, example: "absence_hours:jury,payout_days"}
         - {name: language, in: query, description: The workbook's language., schema: {type: string, enum: [en, de, es, ar, zh], default: en}}
         - {$ref: "#/components/parameters/Fresh"}
       responses:
@@ -114,6 +124,19 @@ components:
       required: [layouts]
       properties:
         layouts: {type: object, additionalProperties: {$ref: "#/components/schemas/PayLayout"}}
+        template_excludes:
+          type: object
+          description: By id, the exclusions that copies of a shipped template have besides their own `excludes`.
+          additionalProperties: {type: array, items: {type: string}}
+    UnansweredAmounts:
+      type: array
+      description: The payable amounts that a layout neither maps nor excludes.
+      items:
+        type: object
+        required: [amount, quantity]
+        properties:
+          amount: {type: string, example: "absence_hours:jury"}
+          quantity: {type: number, description: "The sum over all people, in hours, or in days for `payout_days`. Adjustments can make it zero or negative."}
     PayLayout:
       type: object
       required: [name, separator, decimal_mark, columns]
@@ -154,6 +177,14 @@ components:
         amounts_row:
           type: boolean
           description: Allows amounts as columns beside pay codes. They get a row of their own, unless all are zero.
+        excludes:
+          type: array
+          maxItems: 50
+          items: {type: string, example: "absence_hours:jury"}
+          description: |
+            The payable amounts that are paid in another way, and so need no column or pay code. The groups `overtime_hours`,
+            `absence_hours`, `premium_hours`, `payout_days` and `payout_hours` stand for all their parts. An exclusion never
+            removes a column. Saving any is refused with `upgrading` until the company's `features` have `layout_excludes`.
     PayField:
       type: object
       required: [field, label]

@@ -154,6 +154,42 @@ components:
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         misplaced_punches: {$ref: "#/components/schemas/MisplacedPunches"}
+        unanswered:
+          type: object
+          description: The saved layouts whose export of this run would be refused. A closed run has it too.
+          required: [layouts]
+          properties:
+            incomplete: {type: boolean, description: "Adding up the run failed or took too long, so the layouts were not checked."}
+            layouts:
+              type: array
+              maxItems: 20
+              items:
+                type: object
+                required: [layout, name, amounts]
+                properties:
+                  layout: {type: string, description: The layout's id.}
+                  name: {type: string}
+                  amounts: {$ref: "#/components/schemas/UnansweredAmounts"}
+        bank_debts:
+          type: object
+          description: |
+            The people whose account of banked overtime is negative on the run's last date, or today if that is earlier. No run
+            deducts a debt from pay. A closed run has it too. Only for callers who may read `/v1/overtime-bank`.
+          required: [count, first]
+          properties:
+            count: {type: integer}
+            incomplete: {type: boolean, description: "The search failed or took too long, so people may be missing."}
+            first:
+              type: array
+              maxItems: 20
+              description: The largest debts.
+              items:
+                type: object
+                required: [employee, balance_seconds]
+                properties:
+                  employee: {type: string}
+                  name: {type: string}
+                  balance_seconds: {type: integer, format: int64, maximum: -1}
         own_pay:
           type: object
           description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.

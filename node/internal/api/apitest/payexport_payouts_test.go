@@ -43,7 +43,7 @@ func TestPayoutsAreExportedInTheRunOfTheirDate(t *testing.T) {
 		}
 	}
 
-	own := s.send(s.Token, s.expand("GET "+run+"&layout=own&accept_incomplete=1", ""), nil, nil)
+	own := s.send(s.Token, s.expand("GET "+run+"&layout=own&accept_incomplete=1&exclude=payout_days,flexitime_payout_hours", ""), nil, nil)
 	want := "attachment; filename=pay-" + s.DateIn(-4) + ".txt N,T,H\r\nLEA,bar,3.00\r\n"
 	if got := own.header.Get("Content-Disposition") + " " + string(own.body); got != want {
 		t.Errorf("the layout gives %q, want %q", got, want)

@@ -88,7 +88,7 @@ func TestHoursOverFortyAreCountedOnceAcrossRuns(t *testing.T) {
 		`"columns":[{"field":"employee","label":"E"},{"field":"hours_over_40","label":"H"}]}`)
 	want := func(from, to int, hours string) {
 		t.Helper()
-		path := fmt.Sprintf("GET /v1/payroll/export?fresh=1&layout=w2&accept_incomplete=1&from=%s&to=%s", s.DateIn(-from), s.DateIn(-to))
+		path := fmt.Sprintf("GET /v1/payroll/export?fresh=1&layout=w2&exclude=regular_hours,overtime_hours&accept_incomplete=1&from=%s&to=%s", s.DateIn(-from), s.DateIn(-to))
 		if got := string(s.send(s.Token, path, nil, nil).body); !strings.Contains(got, "anna,"+hours+"\r\n") {
 			t.Errorf("%s: got %q, want %s hours", path, got, hours)
 		}

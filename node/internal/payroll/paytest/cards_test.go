@@ -91,7 +91,7 @@ func (h *cardHolder) rostered() table.RosterName {
 
 // exportLayout has every amount of the company, by person, site and job.
 func (c *cardRun) exportLayout() *payroll.Layout {
-	l := &payroll.Layout{Name: "All", Separator: ",", DecimalMark: ".", OmitEmpty: true}
+	l := &payroll.Layout{Name: "All", Separator: ",", DecimalMark: ".", OmitEmpty: true, Excludes: []string{"absence_hours", "holiday_hours"}}
 	for _, field := range append([]string{"employee", "site", "job"}, payroll.Amounts(&c.rules, nil)...) {
 		if !strings.HasPrefix(field, "absence") && !strings.HasPrefix(field, "holiday") {
 			l.Columns = append(l.Columns, payroll.Field{Field: field, Label: field})

@@ -119,7 +119,9 @@ func (r *run) exportParts(from, to date) map[string]amounts {
 			columns = append(columns, object{"field": field, "label": field})
 		}
 	}
-	r.call(r.manager, "PUT /v1/payroll/layouts/parts", object{"name": "Parts", "separator": ",", "decimal_mark": ".", "columns": columns}, nil)
+	undivided := []string{"absence_hours", "holiday_hours", "premium_hours", "standby_hours", "payout_days", "payout_hours", "flexitime_payout_hours"}
+	layout := object{"name": "Parts", "separator": ",", "decimal_mark": ".", "columns": columns, "excludes": undivided}
+	r.call(r.manager, "PUT /v1/payroll/layouts/parts", layout, nil)
 	file := r.call(r.manager, fmt.Sprintf("GET /v1/payroll/export?layout=parts&accept_incomplete=1&fresh=1&from=%s&to=%s", from, to), nil, nil)
 	rows, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
 	must(r.t, err)
