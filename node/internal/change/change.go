@@ -233,6 +233,9 @@ func (d *decision) checkActor() error {
 	}
 	now := d.stored.Now
 	for _, id := range d.selves() {
+		if id != d.By.Person() && id != d.By.EndsWith() {
+			continue
+		}
 		if p, rostered := d.stored.People[id]; rostered && p.awayUntil(now).After(now.Add(24*time.Hour)) {
 			return refuse(punch.Forbidden, "active_to", "the employment of %s has ended", id)
 		}

@@ -49,13 +49,22 @@ type Identity struct {
 	also roleSet
 	// OwnID is the id of a manager or of payroll in the roster, if it differs from Subject.
 	OwnID string
-	// Sponsor is the manager who enrolled this manager. Nothing proves that the sponsor passed the code on instead of
+	// Sponsor is the manager who enrolled this manager or clerk. Nothing proves that the sponsor passed the code on instead of
 	// using it, so Subject names both people. For an API key, Sponsor is the owner who made the key.
 	Sponsor string
 }
 
 // Person returns the id that the caller would have in the roster.
 func (i Identity) Person() string { return cmp.Or(i.Employee, i.OwnID, i.Subject) }
+
+// EndsWith returns the sponsor with whose employment the caller's access ends, if any. A payroll office works for the company,
+// and so outlasts the owner who has enrolled it.
+func (i Identity) EndsWith() string {
+	if i.Role == Payroll {
+		return ""
+	}
+	return i.Sponsor
+}
 
 // Is reports whether the employee may be the one who holds the token.
 func (i Identity) Is(employee string) bool {

@@ -188,7 +188,7 @@ func (s *sessionCache) take(session *enrol.Session) (v verified) {
 	if v.identity.Role == Employee {
 		v.identity.Employee = session.Subject
 	}
-	if id := &v.identity; id.Role == Manager && session.Sponsor != "" && session.Sponsor != session.Subject {
+	if id := &v.identity; (id.Role == Manager || id.Role == Payroll) && session.Sponsor != "" && session.Sponsor != session.Subject {
 		id.OwnID = session.Subject
 		id.Sponsor = session.Sponsor
 		id.Subject = bearer.Sponsored(session.Subject, session.Sponsor)

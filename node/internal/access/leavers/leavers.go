@@ -214,7 +214,7 @@ func hasLeft(code punch.Code, who string) error {
 
 // leaver returns the caller, or the manager who enrolled the caller, if that person has left.
 func (l *list) leaver(caller auth.Identity, now time.Time) (who string, end time.Time) {
-	for _, who := range [...]string{caller.Person(), caller.Sponsor} {
+	for _, who := range [...]string{caller.Person(), caller.EndsWith()} {
 		if end := l.of(who).end; !end.IsZero() && !now.Before(end) {
 			return who, end
 		}
