@@ -24,6 +24,9 @@ func (t *Timeline) datedShift(d Date) (shift *Shift, found bool) {
 	return nil, false
 }
 
+// WeekOf returns the first date of the company's week that has a date. Where two weeks overlap, that is the later one.
+func (r *Rules) WeekOf(d Date) Date { return r.firstDate(d) }
+
 // RosterDay is the plan for the shift that starts on a date, whichever work date it counts for.
 type RosterDay struct {
 	Date     Date

@@ -108,13 +108,18 @@ func (a Actor) Selects(action auth.Action, team, site string) (board.Selection, 
 // NarrowHistory limits a query to what the actor may read. If ofEmployee is true, the query's employee must also pass
 // CheckEmployee. In a company without an owner, the managers of the whole company may read what an owner could.
 func (a Actor) NarrowHistory(q *history.Query) (ofEmployee bool, err error) {
+	q.Wages = a.Can(rights.ManageWages)
 	if a.Can(rights.SeeWholeHistory) {
 		return false, nil
 	}
-	beyondProfile := func(kind string) bool { return !slices.Contains(history.ProfileKinds, kind) }
+	kinds := history.ProfileKinds
+	if q.Wages {
+		kinds = append(slices.Clip(kinds), history.WagesKind)
+	}
+	beyondProfile := func(kind string) bool { return !slices.Contains(kinds, kind) }
 	if q.Employee != "" && !slices.ContainsFunc(q.Kinds, beyondProfile) {
 		if q.Kinds == nil {
-			q.Kinds = history.ProfileKinds
+			q.Kinds = kinds
 		}
 		return true, nil
 	}

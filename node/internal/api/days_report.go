@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -20,7 +21,7 @@ import (
 
 const (
 	// A report adds up all its people within one request's deadline, so it is limited in people and in people times dates.
-	// The workbook has the same figures for any number of people.
+	// The workbook has the same figures for any number of people. A larger report of costs runs as an export.
 	maxReportPeople = 5000
 	maxReportDays   = 31 * maxReportPeople
 	// reportPageDays is how many days a report reads with one statement.
@@ -50,6 +51,8 @@ type reportReader struct {
 	sums bool
 	// withDays is false for a report of plans, which only lists the people.
 	withDays bool
+	// anySize lifts the limits on people, for a route that has the deadline of an export.
+	anySize bool
 
 	company  company
 	people   []timesheet.GridPosition
@@ -107,7 +110,7 @@ func (a *API) payTotals(c *call) (reply, error) {
 // beginReport lists the people of a report and brings their days up to date. It reads completeness before any day, so that
 // the report is at least as complete as it says.
 func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader, error) {
-	r := &reportReader{query: c.gridQuery(p), look: a.freshness(p), withDays: withDays}
+	r := &reportReader{query: c.gridQuery(p), look: a.freshness(p), withDays: withDays, anySize: c.limits.costly == exportQuota}
 	group := p.payGroup()
 	var dates exportQuery
 	p.fail(dates.parseDates(p.values))
@@ -180,8 +183,14 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	return nil
 }
 
+// mostPeople returns how many people a report of these dates adds up within the usual deadline.
+func (r *reportReader) mostPeople() int { return min(maxReportPeople, maxReportDays/r.dates()) }
+
 func (r *reportReader) list(c *call, home string) (err error) {
-	most := min(maxReportPeople, maxReportDays/r.dates())
+	most := r.mostPeople()
+	if r.anySize {
+		most = math.MaxInt32 // the limit on a company's employees bounds the list
+	}
 	r.query.Limit = most + 1
 	if r.people, err = c.api.store.GridEntries(c.ctx, home, r.query, r.look); err != nil {
 		return err

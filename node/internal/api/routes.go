@@ -167,7 +167,7 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/wages", answer: a.listWages, limits: ofPage},
 		{pattern: "POST /v1/wages", answer: a.changeWages, limits: ofDocument},
 		{pattern: "PUT /v1/wages/options", answer: a.setWageOptions, limits: ofDocument},
-		{pattern: "GET /v1/costs", answer: a.costReport, limits: ofPage},
+		{pattern: "GET /v1/costs", answer: a.costReport, limits: ofPage.with(exportQuota), deadline: exportDeadline},
 
 		// Seals and inspectors.
 		{

@@ -1,15 +1,19 @@
 package api
 
 import (
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/wages"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 type wireWages struct {
 	Options   wages.Options `json:"options"`
+	Decimals  int           `json:"decimals"`
 	Employees []wireRates   `json:"employees"`
 	Next      string        `json:"next,omitempty"`
 }
@@ -19,14 +23,20 @@ type wireRates struct {
 	Team    string         `json:"team,omitempty"`
 	Rates   wages.Rates    `json:"rates"`
 	History []wages.Change `json:"history,omitempty"`
+	// Earlier is the cursor of the changes before those.
+	Earlier *history.Position `json:"earlier_history,omitzero"`
 }
 
 // listWages answers GET /v1/wages.
 func (a *API) listWages(c *call) (reply, error) {
-	p := c.parameters("employee", "search", "team", "state", "cursor", "limit")
+	p := c.parameters("employee", "search", "team", "state", "cursor", "limit", "history_cursor")
 	q, limit := c.staffQuery(p)
 	if q.Employee = p.text("employee"); q.Employee != "" {
 		q.State = "all"
+	}
+	before := history.Position{At: attendance.MaxDate.Time()}
+	if cursor := p.values.Get("history_cursor"); cursor != "" && before.UnmarshalText([]byte(cursor)) != nil {
+		p.fail(punch.InvalidField("history_cursor", "must be the value of earlier_history in a response"))
 	}
 	if p.err != nil {
 		return reply{}, p.err
@@ -42,7 +52,10 @@ func (a *API) listWages(c *call) (reply, error) {
 			list = list[:limit]
 			body.Next = staffCursorAfter(&list[limit-1])
 		}
-		return a.readWages(c, home, list, &body)
+		if err := a.readWages(c, home, list, &body); err != nil || len(list) != 1 {
+			return err
+		}
+		return a.readWageHistory(c, home, before, &body.Employees[0])
 	})
 	if err != nil {
 		return reply{}, err
@@ -58,6 +71,7 @@ func (a *API) readWages(c *call, home string, list []people.Person, body *wireWa
 	}
 	body.Options = setup.Options
 	body.Options.Currency = setup.CurrencyIn(profile.Country)
+	body.Decimals = body.Options.Decimals()
 	rates, err := a.store.WageRates(c.ctx, home, company, employeesOf(list, func(p *people.Person) string { return p.ID }))
 	if err != nil {
 		return err
@@ -66,9 +80,26 @@ func (a *API) readWages(c *call, home string, list []people.Person, body *wireWa
 		person := &list[i]
 		body.Employees = append(body.Employees, wireRates{Employee: person.ID, Name: person.Name, Team: person.Team, Rates: rates[person.ID]})
 	}
-	if len(list) == 1 {
-		body.Employees[0].History, err = a.store.WageHistory(c.ctx, home, company, list[0].ID)
+	return nil
+}
+
+// readWageHistory adds a page of the changes of a person's rates. The last page also has those that release 0.7 stored.
+func (a *API) readWageHistory(c *call, home string, before history.Position, person *wireRates) error {
+	q := &history.Query{
+		Company: c.caller.Company, Employee: person.Employee, Kinds: []string{history.WagesKind}, Wages: true, Before: before, Limit: maxHistoryPage,
 	}
+	page, _, err := a.store.History(c.ctx, home, q, board.Look{Fresh: true})
+	if err != nil {
+		return err
+	}
+	var stored []wages.Change
+	if page.Next == nil {
+		if stored, err = a.store.WageHistory(c.ctx, home, q.Company, q.Employee); err != nil {
+			return err
+		}
+	}
+	person.Earlier = page.Next
+	person.History, err = wages.ChangesIn(page.Entries, stored)
 	return err
 }
 

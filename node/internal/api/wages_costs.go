@@ -1,13 +1,17 @@
 package api
 
 import (
+	"encoding/json/v2"
+	"io"
 	"net/http"
 	"slices"
+	"strconv"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
@@ -49,18 +53,65 @@ func (a *API) costReport(c *call) (reply, error) {
 	if r.reportReader, err = a.beginReport(c, p, r.Actual); err != nil {
 		return reply{}, err
 	}
+	large := len(r.people) > r.mostPeople()
+	if large {
+		held, err := c.take(c.limits.costly)
+		if err != nil {
+			return reply{}, err
+		}
+		defer held.release()
+	}
 	if err := r.priceAll(c); err != nil {
 		return reply{}, err
 	}
+	return r.answer(c, asFile, large)
+}
+
+// answer sends the report. A large one is streamed, because it can exceed the limit on a response.
+func (r *costReader) answer(c *call, asFile, large bool) (reply, error) {
 	body := wireCosts{From: r.From, To: r.To, Report: r.Report()}
+	var complete *wireComplete
 	if r.Actual {
 		body.Coverage = new(r.coverage())
+		complete = &body.Coverage.wireComplete
 	}
-	if !asFile {
-		return c.answerDerived(body, r.company.age)
+	answer := reply{status: http.StatusOK, contentType: "application/json", derived: true, age: r.company.age, streamed: large}
+	write := func(out io.Writer) error { return json.MarshalWrite(out, body) }
+	if asFile {
+		answer.contentType = "text/csv; charset=utf-8"
+		write = func(out io.Writer) error { return body.WriteCSV(out, complete) }
+		if err := r.stateCompleteness(c, complete); err != nil {
+			return reply{}, err
+		}
 	}
-	c.buf.Reset()
-	return reply{status: http.StatusOK, contentType: "text/csv; charset=utf-8", derived: true}, body.WriteCSV(c.buf)
+	out := stallWriter{c.w}
+	out.extend() // the calculation may have outlasted the server's deadline for writing
+	if !large {
+		c.buf.Reset()
+		return answer, write(c.buf)
+	}
+	c.api.setCommonHeaders(c.w.Header())
+	c.w.Header().Set("Content-Type", answer.contentType)
+	c.api.abortExportOn(c, write(out))
+	return answer, nil
+}
+
+// stateCompleteness sets the same headers as the payroll export. A plan has none, and complete is then nil.
+func (r *costReader) stateCompleteness(c *call, complete *wireComplete) error {
+	if complete == nil {
+		return nil
+	}
+	restored, err := c.api.mayHaveBeenPaid(c, r.From, r.To)
+	if err != nil {
+		return err
+	}
+	h := c.w.Header()
+	h.Set("Punchclock-Outstanding", strconv.Itoa(len(complete.Outstanding)+complete.More))
+	if complete.CompleteUntil != "" {
+		h.Set("Punchclock-Complete-Until", complete.CompleteUntil)
+	}
+	setRestoredAt(h, restored)
+	return nil
 }
 
 // choice returns a parameter that is missing or one of two words.
@@ -97,23 +148,47 @@ func (r *costReader) price(c *call, list []board.Person) error {
 	if len(list) == 0 {
 		return nil
 	}
-	company := r.query.Company
-	return c.api.deps.Homes.AtHome(c.ctx, company, func(home string) error {
-		plans, rates, err := c.api.store.PlansAndRates(c.ctx, home, company, list, max(r.From-wages.Lead, attendance.MinDate), r.To)
+	var workers []*wages.Worker
+	var rules *attendance.Rules
+	err := c.api.deps.Homes.AtHome(c.ctx, r.query.Company, func(home string) error {
+		plans, rates, err := c.api.store.PlansAndRates(c.ctx, home, r.query.Company, list, max(r.From-wages.Lead, attendance.MinDate), r.To)
 		if err != nil {
 			return err
 		}
-		rules, err := attendance.NewRules(plans.Rules)
-		for i := 0; err == nil && i < len(list); i++ {
-			member := &plans.Members[i]
-			if r.drafts {
-				member = member.Drafted()
-			}
-			id := list[i].Employee
-			err = r.Add(&wages.Worker{Person: &list[i], Payouts: r.run.Bank[id], Rates: rates[id], Timeline: member.Timeline}, rules)
+		if rules, err = attendance.NewRules(plans.Rules); err != nil {
+			return err
 		}
-		return err
+		workers = make([]*wages.Worker, len(list))
+		for i := range list {
+			id := list[i].Employee
+			workers[i] = &wages.Worker{Person: &list[i], Payouts: r.run.Bank[id], Rates: rates[id], Timeline: r.timelineOf(&plans.Members[i])}
+		}
+		return nil
 	})
+	if err != nil {
+		return err
+	}
+	// A month around each day would multiply the memory of a page that has few dates.
+	const monthsAround = 2 * 31
+	for some := range slices.Chunk(workers, reportPageDays/monthsAround) {
+		if err := r.readAround(c, some, rules); err != nil {
+			return err
+		}
+		for _, w := range some {
+			if err := r.Add(w, rules); err != nil {
+				return err
+			}
+			*w = wages.Worker{}
+		}
+	}
+	return nil
+}
+
+func (r *costReader) timelineOf(member *rota.Member) attendance.Timeline {
+	if r.drafts {
+		member = member.Drafted()
+	}
+	return member.Timeline
 }
 
 func (a *API) wageSetup(c *call) (setup wages.Setup, err error) {

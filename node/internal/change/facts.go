@@ -129,8 +129,6 @@ type Facts struct {
 	OtherOwner   bool // the company has an owner besides Needs.RolesOf
 	MakerRevoked bool // the access of Needs.Maker has just been revoked
 
-	WageHistory map[string][]wages.Change // by employee
-
 	// Plans and worked hours.
 
 	Timelines  map[string]attendance.Timeline  // by employee

@@ -57,7 +57,6 @@ type Plan struct {
 	// Changed wages.
 
 	Wages       []Delta[string, wages.Rates]
-	WageHistory []Delta[string, []wages.Change]
 	WageOptions []Delta[string, wages.Options]
 
 	// What follows from the changed records.
@@ -73,6 +72,7 @@ type Plan struct {
 	History []history.Event // changes with their old and new values
 	Log     []Summary       // repeats those changes in the short form that scripts read; the history hides these entries
 	Audit   []Summary       // changes that are logged only in the short form; the history shows these entries
+	WageLog []Summary       // changes of wages with their old and new values, which only some may see
 
 	// Results for the caller.
 

@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
+	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
@@ -146,21 +147,16 @@ func (w WageOptions) decide(d *decision) error {
 	return set(d.next.WageOptions, wages.Document, next, false, next.Validate()).Err
 }
 
-// wagesChanged adds a change of rates to the person's own history of them. The audit log only learns that there was a change,
-// because managers can read parts of it.
 func (d *decision) wagesChanged(employee string, old, next *wages.Rates) {
 	none := new(wages.Rates)
-	history := slices.Clone(d.stored.WageHistory[employee])
+	var changes []wages.Logged[wages.Rate]
 	for _, c := range cmp.Or(next, none).ChangesSince(*cmp.Or(old, none)) {
-		c.At = d.stored.Now
-		c.By = cmp.Or(d.By.Logged.Name, d.By.Logged.Role)
-		history = append(history, c)
+		changes = append(changes, wages.Logged[wages.Rate]{Old: c.Old, New: c.New})
 	}
-	history = history[max(len(history)-wages.MaxHistory, 0):]
-	d.plan.WageHistory = append(d.plan.WageHistory, Delta[string, []wages.Change]{Key: employee, New: &history})
-	d.log("employee_document", employee+" "+wages.Document, nil)
+	d.plan.WageLog = append(d.plan.WageLog, Summary{"employee_document", employee + " " + history.WagesKind, object{"changes": changes}})
 }
 
-func (d *decision) wageOptionsChanged(name string, _, next *wages.Options) {
-	d.log("document", name, object{"currency": next.Currency, "managers_see_costs": next.ManagersSeeCosts})
+func (d *decision) wageOptionsChanged(_ string, old, next *wages.Options) {
+	document := object{"currency": next.Currency, "managers_see_costs": next.ManagersSeeCosts, "changes": []wages.Logged[wages.Options]{{Old: old, New: next}}}
+	d.plan.WageLog = append(d.plan.WageLog, Summary{"document", history.WagesKind, document})
 }

@@ -30,6 +30,7 @@ func storeWages(s *site) func() {
 		s.call(key, "POST", "/v1/wages", `{"changes":[{"employee":"pia","hourly":"15.00"}]}`)
 		s.shows(operator, costs, `"60.00"`)
 		s.shows(key, "/v1/wages?employee=pia", `"15.25"`)
+		s.shows(key, "/v1/wages?employee=pia", `"new":{"hourly":"14.50"}`) // the release's history stays beside ours
 	}
 }
 

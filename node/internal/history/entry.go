@@ -13,6 +13,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
+// WagesKind is the kind of the entries about rates and the options of costs. They are no Records, because release 0.7 would show
+// and search those for the managers of a company without an owner. Of other entries, it shows only the members that it knows.
+const WagesKind = "wages"
+
 var (
 	// ProfileKinds are the kinds of entries that a person's managers and payroll staff may read. Other routes of the API
 	// already show them the same information.
@@ -26,7 +30,7 @@ var (
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
 		"import_answers", "restore_review", "restore", "restore_wait", "closing_request", "company closing",
-		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", PunchesKind)
+		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", PunchesKind, WagesKind)
 )
 
 // Origin says who made an entry, and when.
@@ -91,6 +95,9 @@ func (e *AuditEntry) Describe(subject, document string) {
 	switch e.Kind {
 	case "shifts":
 		e.Changes = plannedShifts(values["changes"])
+	case WagesKind:
+		e.Subject = ""
+		e.Changes = member[[]Difference](values["changes"])
 	case "assignments":
 		d.From = member[attendance.Date](values["from"])
 	case "sign-in code":

@@ -30,6 +30,8 @@ type Query struct {
 	Since             time.Time
 	Before            Position
 	Limit             int
+	// Wages includes the entries of the kind WagesKind.
+	Wages bool
 	// Ownerless allows the query only if the company has no owner. Otherwise the query fails with OwnersOnly.
 	Ownerless bool
 }

@@ -77,6 +77,7 @@ const (
 	Detail  Listing = "detail"  // shown under its summary, and in its person's history
 	Repeat  Listing = "repeat"  // not shown, because it repeats a Record in the form that scripts read
 	Own     Listing = "own"     // of the kind OwnPayKind; shown in its person's history, and in the checklist of a pay run
+	Wages   Listing = "wages"   // of the kind WagesKind; shown only to those who may see wages
 )
 
 const (

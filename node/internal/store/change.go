@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
@@ -124,7 +125,10 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 	if err := v.followRoster(ctx, by, plan); err != nil {
 		return err
 	}
-	if err := v.summarize(ctx, by, plan.Log); err != nil {
+	if err := v.summarize(ctx, by, history.Repeat, plan.Log); err != nil {
+		return err
+	}
+	if err := v.summarize(ctx, by, history.Wages, plan.WageLog); err != nil {
 		return err
 	}
 	for _, entry := range plan.Audit {

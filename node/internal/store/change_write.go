@@ -195,9 +195,8 @@ func (v *companyView) queueFeed(lock sheetLock, list []change.FeedChange) error 
 	return nil
 }
 
-// summarize adds the short forms of changes to the audit log. They are marked so that the history hides them, because it
-// shows the same changes in full.
-func (v *companyView) summarize(ctx context.Context, by access.Actor, log []change.Summary) error {
+// summarize adds the short forms of changes to the audit log. Their listing keeps them out of the usual history.
+func (v *companyView) summarize(ctx context.Context, by access.Actor, listing history.Listing, log []change.Summary) error {
 	if len(log) == 0 {
 		return nil
 	}
@@ -222,7 +221,7 @@ func (v *companyView) summarize(ctx context.Context, by access.Actor, log []chan
 		SELECT $1::text::crdb_internal_region, $2::text, statement_timestamp(), u.id, $3::text, $4::text, $5::text,
 			u.action, u.subject, u.author, u.document
 		FROM unnest($6::text[], $7::text[], $8::text[], $9::text[], $10::uuid[]) AS u (action, subject, author, document, id)`,
-		v.home, v.company, by.Logged.Name, by.Logged.Role, string(history.Repeat), actions, subjects, authors, documents, ids)
+		v.home, v.company, by.Logged.Name, by.Logged.Role, string(listing), actions, subjects, authors, documents, ids)
 	return nil
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
@@ -165,7 +166,8 @@ func removeRows(ctx context.Context, v *companyView, employees ...string) (done 
 		}
 	}
 	// The employees' history holds copies of these rows, and its entries may be too recent for retention to remove them.
-	if _, err := v.exec(ctx, `UPDATE audit AS t SET document = '{}' WHERE HERE(t) AND t.kind <> '' AND `+auditSubject, employees); err != nil {
+	if _, err := v.exec(ctx, `UPDATE audit AS t SET document = '{}' WHERE HERE(t) AND (t.kind <> '' OR t.listing = '`+string(history.Wages)+`')
+		AND `+auditSubject, employees); err != nil {
 		return nil, err
 	}
 	if done["seals"], err = v.removeStatements(ctx, seal.Erased, ofEmployee, employees); err != nil {

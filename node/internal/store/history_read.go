@@ -96,14 +96,22 @@ func (db *DB) historySQL(q *history.Query) (sql string, args []any) {
 		return `SELECT t.* FROM audit AS t WHERE HERE(t) AND $4::text = '' AND t.listing = '` + string(l) + `'`
 	}
 	if q.Employee != "" {
-		return db.personalSQL() + historyFilter + `LIMIT $11`, args
+		sql = db.personalSQL()
+		if !q.Wages {
+			sql += ` AND t.listing <> '` + string(history.Wages) + `'`
+		}
+		return sql + historyFilter + `LIMIT $11`, args
 	}
 	if b := q.Details; b != nil {
 		return listing(history.Detail) + ` AND t.done_at BETWEEN $12 AND $13 AND t.kind = $14 AND t.actor = $15` + historyFilter + `LIMIT $11`,
 			append(args, b.First, b.Last, b.Kind, b.Actor)
 	}
-	return `(` + listing(history.Listed) + historyFilter + `LIMIT $11) UNION ALL (` +
-		listing(history.Summary) + historyFilter + `LIMIT ` + strconv.Itoa(history.MaxRows) + `)`, args
+	sql = `(` + listing(history.Listed) + historyFilter + `LIMIT $11) UNION ALL (` +
+		listing(history.Summary) + historyFilter + `LIMIT ` + strconv.Itoa(history.MaxRows) + `)`
+	if q.Wages {
+		sql += ` UNION ALL (` + listing(history.Wages) + historyFilter + `LIMIT $11)`
+	}
+	return sql, args
 }
 
 // History returns a page of the audit log, and how stale the page may be.

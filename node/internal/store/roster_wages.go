@@ -83,7 +83,7 @@ func (db *DB) WageRates(ctx context.Context, home, company string, employees []s
 	return rates, err
 }
 
-// WageHistory returns the changes of a person's rates.
+// WageHistory returns a person's wages.HistoryDocument.
 func (db *DB) WageHistory(ctx context.Context, home, company, employee string) (history []wages.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		v.queueEmployeeDocument(employee, wages.HistoryDocument, &history)
@@ -122,7 +122,6 @@ func (v *companyView) documentsOf[T any](name string, employees []string) map[st
 func (l *factLoader) queueWages(n *change.Needs) {
 	if len(n.Wages) > 0 {
 		l.Wages = l.v.documentsOf[wages.Rates](wages.Document, distinct(n.Wages))
-		l.WageHistory = l.v.documentsOf[[]wages.Change](wages.HistoryDocument, distinct(n.Wages))
 	}
 	if n.WageOptions {
 		var document string
@@ -145,13 +144,10 @@ func (v *companyView) writeWages(p *change.Plan) error {
 			return err
 		}
 	}
-	if err := v.saveDocuments(p.Wages, func(employee string) (string, string) { return employee, wages.Document }); err != nil {
-		return err
-	}
-	return v.saveDocuments(p.WageHistory, func(employee string) (string, string) { return employee, wages.HistoryDocument })
+	return v.saveDocuments(p.Wages, func(employee string) (string, string) { return employee, wages.Document })
 }
 
-// forgetRateSetters takes erased people's ids out of the history of the rates that they have set for others.
+// forgetRateSetters takes erased people's ids out of other people's wages.HistoryDocument.
 func forgetRateSetters(ctx context.Context, v *companyView, employees []string) error {
 	setups, err := v.exec(ctx, `SELECT 1 FROM company_documents AS w WHERE HERE(w) AND w.name = $4`, wages.Document)
 	if err != nil || setups == 0 {

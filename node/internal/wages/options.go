@@ -6,9 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/text/currency"
-	"golang.org/x/text/language"
-
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
@@ -75,39 +72,4 @@ func (o *Options) Validate() error {
 		}
 	}
 	return nil
-}
-
-// Decimals returns how many decimals the currency has.
-func (o *Options) Decimals() int {
-	known, err := currency.ParseISO(o.Currency)
-	if err != nil {
-		return 2
-	}
-	decimals, _ := currency.Standard.Rounding(known)
-	return decimals
-}
-
-// unit returns the currency's smallest unit.
-func (o *Options) unit() Amount {
-	unit := One
-	for range min(o.Decimals(), 4) {
-		unit /= 10
-	}
-	return unit
-}
-
-// CurrencyOf returns the currency of a country such as DE or DE-BY, or "".
-func CurrencyOf(country string) string {
-	country, _, _ = strings.Cut(country, "-")
-	if country == "BG" || country == "HR" { // they adopted the euro after the library's table was made
-		return "EUR"
-	}
-	region, err := language.ParseRegion(country)
-	if err != nil {
-		return ""
-	}
-	if unit, found := currency.FromRegion(region); found {
-		return unit.String()
-	}
-	return ""
 }

@@ -20,11 +20,7 @@ const (
 // folds them, so that the plan gets its overtime, premiums and breaks from the same rules as real work.
 func AsPlanned(t attendance.Timeline, rules *attendance.Rules) []attendance.Day {
 	wanted := int(t.To - t.From + 1)
-	t.From = max(t.From-Lead, attendance.MinDate)
-	t.Punches = nil
-	t.Corrections = nil
-	t.Sources = nil
-	t.AllSources = nil
+	t = withoutWork(t, max(t.From-Lead, attendance.MinDate), t.To)
 	afterwards := (t.To + Lead).Time()
 	days := attendance.Fold(t, rules, afterwards)
 	lunches := lunchesOf(t, rules)
@@ -46,6 +42,17 @@ func AsPlanned(t attendance.Timeline, rules *attendance.Rules) []attendance.Day 
 		days = attendance.Fold(t, rules, afterwards)
 	}
 	return days[len(days)-wanted:]
+}
+
+// withoutWork returns only the plans of a timeline, for some dates.
+func withoutWork(t attendance.Timeline, from, to attendance.Date) attendance.Timeline {
+	t.From = from
+	t.To = to
+	t.Punches = nil
+	t.Corrections = nil
+	t.Sources = nil
+	t.AllSources = nil
+	return t
 }
 
 // stretch is the time from a clock-in to its clock-out, with a break that may be empty.

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
@@ -35,9 +34,8 @@ type Line struct {
 
 // Bill is the cost of one date, with what it had to leave out.
 type Bill struct {
-	Lines []Line
-	// Unrated says that the person had hours, or was employed, without a rate.
-	Unrated bool
+	Lines   []Line
+	LeftOut []Omission
 	// Unpriced names the hours for which the company has set no supplement.
 	Unpriced []string
 }
@@ -53,7 +51,7 @@ func (b *Bill) Total() (total Amount) {
 // Add adds another bill of the same person.
 func (b *Bill) Add(other Bill) {
 	b.Lines = append(b.Lines, other.Lines...)
-	b.Unrated = b.Unrated || other.Unrated
+	b.LeftOut = including(b.LeftOut, other.LeftOut...)
 	b.Unpriced = append(b.Unpriced, other.Unpriced...)
 }
 
@@ -65,11 +63,16 @@ type Person struct {
 	timeline attendance.Timeline
 	rules    *attendance.Rules
 	roster   []attendance.RosterDay // of the timeline's dates
+	timeOff  map[attendance.Date]timeOff
+	terms    map[term]*termHours // a cache
 }
 
 // NewPerson returns a Person with the employment and the postings of a timeline.
 func NewPerson(options *Options, rates Rates, t attendance.Timeline, rules *attendance.Rules) *Person {
-	return &Person{options: options, unit: options.unit(), rates: rates, timeline: t, rules: rules, roster: attendance.RosterOf(t, rules)}
+	return &Person{
+		options: options, unit: options.unit(), rates: rates, timeline: t, rules: rules, roster: attendance.RosterOf(t, rules),
+		terms: map[term]*termHours{},
+	}
 }
 
 func (p *Person) employedOn(date attendance.Date) bool {
@@ -108,10 +111,17 @@ func (p *Person) Day(date attendance.Date, hours *summary.Summary) Bill {
 	on := p.on(date)
 	on.hours(hours)
 	if on.salaried {
-		on.salary()
+		on.salary(hours)
 	} else if p.employedOn(date) && !p.rates.anyOn(date) {
-		on.Unrated = true
+		on.leaveOut(NoHours)
 	}
+	return on.Bill
+}
+
+// Hours is like Day without the salary.
+func (p *Person) Hours(date attendance.Date, hours *summary.Summary) Bill {
+	on := p.on(date)
+	on.hours(hours)
 	return on.Bill
 }
 
@@ -119,6 +129,9 @@ func (p *Person) Day(date attendance.Date, hours *summary.Summary) Bill {
 func (p *Person) Adjustment(workDate attendance.Date, difference *summary.Summary) Bill {
 	on := p.on(workDate)
 	on.hours(difference)
+	if on.salaried {
+		on.adjustSalary(difference)
+	}
 	return on.Bill
 }
 
@@ -190,37 +203,22 @@ func (on *pricing) supplement(at Post, name string, seconds int64) {
 }
 
 func (on *pricing) atRate(at Post, kind Kind, seconds, factor int64) {
-	if seconds == 0 {
+	if seconds == 0 || factor == 0 {
 		return
 	}
-	if rate := on.rates.hourly(on.date, at.Job); rate != nil {
+	switch rate := on.rates.hourly(on.date, at.Job); {
+	case rate != nil:
 		on.add(at, kind, share(*rate, seconds*factor, summary.Unit*whole, on.unit))
-	} else if !on.salaried {
-		on.Unrated = true
-	}
-}
-
-// salary adds the date's part of a salary. That is the difference between two rounded running totals, so that the dates of a
-// whole year, month or week add up to exactly the salary.
-func (on *pricing) salary() {
-	rate := on.rates.On(on.date, "")
-	nth, of := placeIn(rate.Per, on.date.Time())
-	soFar := share(*rate.Salary, int64(nth), int64(of), on.unit)
-	before := share(*rate.Salary, int64(nth-1), int64(of), on.unit)
-	on.add(on.usual, Salaries, soFar-before)
-}
-
-// placeIn returns which of how many days of its year, month or week a date is.
-func placeIn(per Per, date time.Time) (nth, of int) {
-	switch per {
-	case Year:
-		return date.YearDay(), time.Date(date.Year(), time.December, 31, 0, 0, 0, 0, time.UTC).YearDay()
-	case Month:
-		return date.Day(), time.Date(date.Year(), date.Month()+1, 0, 0, 0, 0, 0, time.UTC).Day()
+	case !on.salaried:
+		on.leaveOut(NoHours)
+	case kind == Supplements:
+		on.leaveOut(NoSupplements)
 	default:
-		return int(date.Weekday()) + 1, 7
+		on.leaveOut(NoOvertime)
 	}
 }
+
+func (on *pricing) leaveOut(what Omission) { on.LeftOut = including(on.LeftOut, what) }
 
 func (on *pricing) add(at Post, kind Kind, cost Amount) {
 	on.Lines = append(on.Lines, Line{at, kind, cost})

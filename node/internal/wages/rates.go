@@ -3,25 +3,23 @@ package wages
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// These name a person's rates and their history among her documents, and the Options among the company's.
 const (
-	Document        = "wages"
+	// Document names a person's rates among her documents, and the Options among the company's.
+	Document = "wages"
+	// HistoryDocument has the last 100 changes that release 0.7 made to a person's rates. Later ones are in the audit log.
 	HistoryDocument = "wages-history"
 )
 
 const (
 	// MaxRates allows a yearly rise in five jobs over a working life.
 	MaxRates = 200
-	// MaxHistory is how many changes of a person's rates are remembered.
-	MaxHistory = 100
 
-	// These suit the weakest currencies, and keep the sum of the largest report within an Amount.
+	// These suit the weakest currencies, and keep the cost of a date far within an Amount.
 	maxHourly = 10_000_000 * One
 	maxSalary = 10_000_000_000 * One
 )
@@ -126,36 +124,14 @@ func (list Rates) hourly(date attendance.Date, job string) *Amount {
 	return list.On(date, "").Hourly
 }
 
+// HasSalary reports whether any of the rates is a salary.
+func (list Rates) HasSalary() bool {
+	return slices.ContainsFunc(list, func(r Rate) bool { return r.Salary != nil })
+}
+
 func (list Rates) anyOn(date attendance.Date) bool {
 	return slices.ContainsFunc(list, func(r Rate) bool {
 		current := list.On(date, r.Job)
 		return current.pays()
 	})
 }
-
-// Change is an entry in the history of a person's rates.
-type Change struct {
-	At  time.Time `json:"at"`
-	By  string    `json:"by"` // empty once that person has been erased
-	Old *Rate     `json:"old,omitzero"`
-	New *Rate     `json:"new,omitzero"`
-}
-
-// ChangesSince returns what has turned old into list, in the order of the rates' dates.
-func (list Rates) ChangesSince(old Rates) (changes []Change) {
-	for i := range old {
-		if list.At(&old[i]) == nil {
-			changes = append(changes, Change{Old: &old[i]})
-		}
-	}
-	for i := range list {
-		if was := old.At(&list[i]); was == nil || !was.PaysLike(&list[i]) {
-			changes = append(changes, Change{Old: was, New: &list[i]})
-		}
-	}
-	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.From(), b.From()) })
-	return changes
-}
-
-// From returns the first date whose cost the change can alter.
-func (c Change) From() attendance.Date { return cmp.Or(c.New, c.Old).From }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Costs are the planned and the actual cost of something.
@@ -22,33 +24,6 @@ type Costs struct {
 func (c *Costs) add(other Costs) {
 	c.Planned += other.Planned
 	c.Actual += other.Actual
-}
-
-// Named is a person whom a report or a preview mentions.
-type Named struct {
-	Employee string `json:"employee"`
-	Name     string `json:"name,omitempty"`
-}
-
-// Gaps says what a cost leaves out.
-type Gaps struct {
-	WithoutRate []Named  `json:"without_rate"`
-	Unpriced    []string `json:"unpriced"`
-}
-
-// Note adds what a bill has left out. Both lists stay in order, and have each entry once.
-func (g *Gaps) Note(who Named, b *Bill) {
-	if b.Unrated {
-		i, found := slices.BinarySearchFunc(g.WithoutRate, who, func(x, y Named) int { return cmp.Compare(x.Employee, y.Employee) })
-		if !found {
-			g.WithoutRate = slices.Insert(g.WithoutRate, i, who)
-		}
-	}
-	for _, name := range b.Unpriced {
-		if i, found := slices.BinarySearch(g.Unpriced, name); !found {
-			g.Unpriced = slices.Insert(g.Unpriced, i, name)
-		}
-	}
 }
 
 // Part is the cost of a date, a site, a team, a job or a kind. The empty ID stands for no site, team or job.
@@ -69,6 +44,7 @@ type Row struct {
 // Report compares the actual cost of some dates with the planned. Each of its lists adds up to the total.
 type Report struct {
 	Currency string `json:"currency,omitempty"`
+	Decimals int    `json:"decimals"`
 	Total    Costs  `json:"total"`
 	Days     []Part `json:"days"`
 	Sites    []Part `json:"sites"`
@@ -90,6 +66,7 @@ type Estimate struct {
 	rows                            []Row
 	days, sites, teams, jobs, kinds sums
 	gaps                            Gaps
+	volume                          float64 // of all lines without their signs, which bounds every sum
 }
 
 type sums map[string]Costs
@@ -115,8 +92,11 @@ type Worker struct {
 	*board.Person // with her stored days and adjustments
 	Payouts       []bank.Payout
 	Rates         Rates
-	// Timeline must have the plans for Lead dates before the estimate's too.
+	// Timeline must have the plans for Lead dates before the estimate's too. Where leave can be unpaid, it must also cover the
+	// Reach of the estimate's dates and of the adjustments' work dates.
 	Timeline attendance.Timeline
+	// Around has the stored days that lie within that Reach, but outside the estimate's dates.
+	Around []attendance.Day
 }
 
 // Add adds a person.
@@ -125,6 +105,7 @@ func (e *Estimate) Add(w *Worker, rules *attendance.Rules) error {
 	t.From = e.From
 	t.To = e.To
 	person := NewPerson(e.Options, w.Rates, t, rules)
+	leave := plannedLeave(w.Rates, t, rules)
 	who := Named{w.Employee, w.Name}
 	first := len(e.rows)
 	book := func(date attendance.Date, b Bill, side func(Amount) Costs) {
@@ -135,6 +116,7 @@ func (e *Estimate) Add(w *Worker, rules *attendance.Rules) error {
 				i = len(e.rows) - first
 				e.rows = append(e.rows, Row{Named: who, Team: w.Team, Site: l.Site, Job: l.Job})
 			}
+			e.volume += math.Abs(float64(l.Cost))
 			e.rows[first+i].add(side(l.Cost))
 			e.days.add(date.String(), side(l.Cost))
 			e.kinds.add(string(l.Kind), side(l.Cost))
@@ -142,17 +124,52 @@ func (e *Estimate) Add(w *Worker, rules *attendance.Rules) error {
 	}
 	if e.Planned {
 		planned := AsPlanned(t, rules)
+		planner := person.With(leave...)
 		for i := range planned {
 			day := &planned[i]
-			book(day.Date, person.Day(day.Date, new(summary.OfDay(day))), func(cost Amount) Costs { return Costs{Planned: cost} })
+			book(day.Date, planner.Day(day.Date, new(summary.OfDay(day))), func(cost Amount) Costs { return Costs{Planned: cost} })
 		}
 	}
-	if !e.Actual {
+	if e.Actual {
+		err := e.actual(w, person.With(e.actualLeave(w, leave)...), func(date attendance.Date, b Bill) {
+			book(date, b, func(cost Amount) Costs { return Costs{Actual: cost} })
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if e.volume > math.MaxInt64/2 {
+		return punch.Errorf(punch.TooLarge, "the costs are too high to add up; check the rates, or ask for fewer people or dates")
+	}
+	return nil
+}
+
+// plannedLeave returns the planned days whose leave can lower a salary on the timeline's dates.
+func plannedLeave(rates Rates, t attendance.Timeline, rules *attendance.Rules) []attendance.Day {
+	if len(t.Absences) == 0 || !rates.HasSalary() {
 		return nil
 	}
-	return e.actual(w, person, func(date attendance.Date, b Bill) {
-		book(date, b, func(cost Amount) Costs { return Costs{Actual: cost} })
-	})
+	first, last := rates.Reach(t.From, t.To, rules)
+	return attendance.Fold(withoutWork(t, first, last), rules, last.Time())
+}
+
+// actualLeave returns the stored days until today, and the planned ones after it. Otherwise the weekends of a month that is
+// under way would cost something, although the whole month is unpaid.
+func (e *Estimate) actualLeave(w *Worker, planned []attendance.Day) (days []attendance.Day) {
+	if !w.Rates.HasSalary() {
+		return nil
+	}
+	days = slices.Clone(w.Around)
+	for i := range w.Days {
+		days = append(days, w.Days[i].Day)
+	}
+	days = slices.DeleteFunc(days, func(d attendance.Day) bool { return d.Date > e.Today })
+	for i := range planned {
+		if planned[i].Date > e.Today {
+			days = append(days, planned[i])
+		}
+	}
+	return days
 }
 
 // actual passes on the bills of all that the payroll export of the same dates pays, and of the salary.
@@ -166,7 +183,7 @@ func (e *Estimate) actual(w *Worker, person *Person, book func(attendance.Date, 
 		if date <= e.Today {
 			book(date, person.Day(date, &hours))
 		} else {
-			book(date, person.Adjustment(date, &hours)) // this leaves out the salary
+			book(date, person.Hours(date, &hours))
 		}
 	}
 	sum := timesheet.Sum{From: e.From, To: e.To}
@@ -187,7 +204,7 @@ func (e *Estimate) actual(w *Worker, person *Person, book func(attendance.Date, 
 
 // Report returns the result. Call it once, after the last person.
 func (e *Estimate) Report() *Report {
-	r := &Report{Currency: e.Options.Currency, Rows: e.rows, Gaps: e.gaps}
+	r := &Report{Currency: e.Options.Currency, Decimals: e.Options.Decimals(), Rows: e.rows, Gaps: e.gaps}
 	for date := e.From; date <= e.To; date++ {
 		e.days.add(date.String(), Costs{})
 	}

@@ -4,26 +4,42 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
-// WriteCSV writes the rows of a report. A person who lacks a rate is marked, and gets a row even if nothing of hers has a cost.
-func (r *Report) WriteCSV(out io.Writer) error {
+var csvColumns = []string{
+	"employee", "name", "team", "site", "job", "planned", "actual", "currency", "without_rate", "left_out", "unpriced",
+	"complete", "complete_until", "outstanding",
+}
+
+// WriteCSV writes the rows of a report. A person whose cost leaves something out gets a row even if nothing of hers has a cost.
+// A CSV file has no footer, so each row repeats what holds for the whole report. complete is nil for a plan, which does not depend
+// on punches.
+func (r *Report) WriteCSV(out io.Writer, complete *timesheet.Completeness) error {
 	w := table.NewCSVWriter(out, ',')
-	if err := w.Write([]string{"employee", "name", "team", "site", "job", "planned", "actual", "currency", "without_rate"}); err != nil {
+	if err := w.Write(csvColumns); err != nil {
 		return err
 	}
-	unrated := make(map[string]bool)
+	lacking := make(map[string]string)
 	priced := make(map[string]bool)
 	rows := slices.Clone(r.Rows)
 	for i := range rows {
 		priced[rows[i].Employee] = true
 	}
 	for _, who := range r.WithoutRate {
-		unrated[who.Employee] = true
+		lacking[who.Employee] = who.Text()
 		if !priced[who.Employee] {
-			rows = append(rows, Row{Named: who})
+			rows = append(rows, Row{Named: who.Named})
+		}
+	}
+	ofReport := []string{w.Guard(strings.Join(r.Unpriced, " / ")), "", "", ""}
+	if complete != nil {
+		ofReport = append(ofReport[:1], strconv.FormatBool(complete.Complete), complete.CompleteUntil, w.Guard(outstanding(complete)))
+		if len(rows) == 0 && !complete.Complete { // an empty file would pass for a complete one
+			rows = []Row{{}}
 		}
 	}
 	for i := range rows {
@@ -33,9 +49,22 @@ func (r *Report) WriteCSV(out io.Writer) error {
 			costs = []string{row.Planned.String(), row.Actual.String()}
 		}
 		texts := []string{w.Guard(row.Employee), w.Guard(row.Name), w.Guard(row.Team), w.Guard(row.Site), w.Guard(row.Job)}
-		if err := w.WriteGuarded(slices.Concat(texts, costs, []string{r.Currency, strconv.FormatBool(unrated[row.Employee])})); err != nil {
+		leftOut := lacking[row.Employee]
+		if err := w.WriteGuarded(slices.Concat(texts, costs, []string{r.Currency, strconv.FormatBool(leftOut != ""), leftOut}, ofReport)); err != nil {
 			return err
 		}
 	}
 	return w.Flush()
+}
+
+// outstanding names the sources that may still send punches.
+func outstanding(c *timesheet.Completeness) string {
+	var names []string
+	for _, s := range c.Outstanding {
+		names = append(names, s.Source)
+	}
+	if c.More > 0 {
+		names = append(names, "(+"+strconv.Itoa(c.More)+")")
+	}
+	return strings.Join(names, " / ")
 }

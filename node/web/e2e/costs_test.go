@@ -63,6 +63,10 @@ func TestAShopEntersFiveRatesAndSeesWhatItsWeekCosts(t *testing.T) {
 	p.sees("Planned cost from today on: +€10.00")
 	p.sound()
 
+	p.open(s.URL() + "/board/history?kind=wages")
+	p.sees("14.50 an hour")
+	p.sound()
+
 	run := api[struct{ Runs []struct{ From, To string } }](s, s.token, "GET /v1/pay-runs?limit=1&date="+s.DateIn(0), nil, 200).Runs[0]
 	report := api[struct{ Total struct{ Actual string } }](s, s.TokenOf("payroll", "pat"), "GET /v1/costs?from="+run.From+"&to="+run.To, nil, 200)
 	p.open(s.URL() + "/board/payrun/" + run.From)

@@ -54,7 +54,7 @@ components:
               type: string
               description: |
                 A kind of roster, `shifts`, `leave_requests`, `leave_allowances`, `balance_entries`, `sign_offs`,
-                `profile`, `punches` for an import, `own_pay` for what the checklist of a pay run lists, or an action of the audit log
+                `profile`, `wages` for those who may see wages, `punches` for an import, `own_pay` for what the checklist of a pay run lists, or an action of the audit log
                 such as `correction`, `decision`, `roles`, `period` or `sign-in`. Kinds may be added.
             employee: {type: string}
             name: {type: string}

@@ -7,6 +7,7 @@ paths:
       description: Lists people in the order of their names, also those without a rate. For owners, payroll and operators.
       parameters:
         - {name: employee, in: query, description: "Only this employee, with `history`.", schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - {name: history_cursor, in: query, description: "The value of `earlier_history` in a response.", schema: {type: string}}
         - {name: search, in: query, description: A part of a name or an id., schema: {type: string, maxLength: 200}}
         - {name: state, in: query, description: "`active` by default.", schema: {type: string, enum: [active, left, all]}}
         - {$ref: "#/components/parameters/Team"}
@@ -66,8 +67,8 @@ paths:
       summary: Actual and planned gross wages
       description: |
         The actual cost prices what the payroll export of the same dates pays, and the salaries until today. The planned cost assumes
-        that everybody works exactly her shifts. Managers may ask only under `managers_see_costs`, and get their own people. The
-        limits are those of `/v1/attendance-report`.
+        that everybody works exactly her shifts. Managers may ask only under `managers_see_costs`, and get their own people. A report
+        of more people than `/v1/attendance-report` takes counts as an export, and has no ETag.
       parameters:
         - {name: from, in: query, required: true, description: The first work date., schema: {type: string, format: date}}
         - {name: to, in: query, required: true, description: The last work date., schema: {type: string, format: date}}
@@ -78,12 +79,16 @@ paths:
         - {name: except, in: query, description: Everyone but the people of `teams` and `sites`., schema: {type: string, enum: ["1"]}}
         - {name: only, in: query, description: "Calculates one side, and leaves the other at zero.", schema: {type: string, enum: [planned, actual]}}
         - {name: drafts, in: query, description: 1 plans with the unpublished shifts. A key also needs the scope `manage_shifts`., schema: {type: integer, enum: [1]}}
-        - {name: format, in: query, description: "`csv` returns the rows as a file.", schema: {type: string, enum: [json, csv]}}
+        - {name: format, in: query, description: "`csv` returns the rows as a file, each with what it leaves out and how complete the report is.", schema: {type: string, enum: [json, csv]}}
         - {$ref: "#/components/parameters/Fresh"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
-          description: The report.
+          description: The report. Only a file with actual costs has the headers.
+          headers:
+            Punchclock-Complete-Until: {description: Every source has delivered its punches up to this time., schema: {type: string}}
+            Punchclock-Restored-At: {description: These dates may have been paid before the database was restored at this time., schema: {type: string}}
+            Punchclock-Outstanding: {description: The number of outstanding sources., schema: {type: integer}}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CostReport"}
@@ -182,15 +187,16 @@ components:
         name: {type: string}
         team: {type: string}
         rates: {type: array, description: In the order of their dates., items: {$ref: "#/components/schemas/WageRate"}}
+        earlier_history: {type: string, description: "Send it as `history_cursor` for the changes before those in `history`."}
         history:
           type: array
-          description: "The last 100 changes, the oldest first."
+          description: "The changes that the latest 100 requests have made, the oldest first."
           items:
             type: object
             required: [at, by]
             properties:
               at: {type: string, format: date-time}
-              by: {type: string, description: Empty if that person has been erased.}
+              by: {type: string, description: "As `actor` in the history. In a change by release 0.7, it is empty if that person has been erased."}
               old: {$ref: "#/components/schemas/WageRate"}
               new: {$ref: "#/components/schemas/WageRate"}
     Wages:
@@ -198,6 +204,7 @@ components:
       required: [options, employees]
       properties:
         options: {$ref: "#/components/schemas/WageOptions"}
+        decimals: {type: integer, description: The currency's decimals in ISO 4217.}
         employees: {type: array, items: {$ref: "#/components/schemas/PersonWages"}}
         next: {type: string}
     Costs:
@@ -218,15 +225,23 @@ components:
       required: [without_rate, unpriced]
       properties:
         currency: {type: string}
+        decimals: {type: integer, description: "The currency's decimals in ISO 4217, to which costs are rounded."}
         without_rate:
           type: array
-          description: The people whose cost is missing or too low, because they had hours or were employed without a rate.
+          description: The people whose cost is missing or incomplete, because none of their rates can price something.
           items:
             type: object
             required: [employee]
             properties:
               employee: {type: string}
               name: {type: string}
+              left_out:
+                type: array
+                description: |
+                  `hours` if the person had hours or was employed without a rate, and `overtime` or `supplements` beside a salary without an
+                  hourly rate. `payouts` is leave or flexitime that is paid out in days or without an hourly rate. `unpaid_leave` is more
+                  unpaid leave than a date has planned hours, which does not lower the salary. Values may be added.
+                items: {type: string}
         unpriced: {type: array, description: The hours that occur and have no entry in `supplements`., items: {type: string}}
     CostReport:
       allOf:

@@ -165,8 +165,8 @@ func TestRatesLeaveWithTheCompanyAndAreErasedWithAPerson(t *testing.T) {
 	s.wantFormVerdict(s.SessionOf(s.Invitation(s.Token, "max")), `POST /v1/wages {"changes":[{"employee":"mia","hourly":"7531.86"}]}`, "ok")
 	s.given(`POST /v1/wages {"changes":[{"employee":"max","hourly":"8642.97"}]}`)
 	exported := func() string { return string(s.unpacked(s.send(s.Token, "GET /v1/company/export", nil, nil).body)) }
-	if all := exported(); !strings.Contains(all, "8642.97") || !strings.Contains(all, `"by":"max"`) {
-		t.Error("the company's export lacks Max's rate, or that he has set Mia's")
+	if all := exported(); strings.Count(all, "8642.97") < 2 {
+		t.Error("the company's export lacks Max's rate, or its history")
 	}
 	s.given("employees employee,active_to max,<-2>")
 	db, err := s.Env.OpenAsSuperuser(t.Context(), home)
@@ -174,7 +174,7 @@ func TestRatesLeaveWithTheCompanyAndAreErasedWithAPerson(t *testing.T) {
 	defer db.Close()
 	_, err = db.EraseEmployee(t.Context(), access.Operator("test"), s.Company, "max", "asked for it")
 	s.must(err)
-	if all := exported(); strings.Contains(all, "8642.97") || strings.Contains(all, `"by":"max"`) || !strings.Contains(all, "7531.86") {
-		t.Error("after Max's erasure, the export must have Mia's rate, but neither his rate nor that he has set hers")
+	if all := exported(); strings.Contains(all, "8642.97") || !strings.Contains(all, "7531.86") {
+		t.Error("after Max's erasure, the export must have Mia's rate, but neither his rate nor its history")
 	}
 }

@@ -89,7 +89,7 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 	}
 	c.Exact = true
 	if scope.Prices != nil {
-		c.Cost = &Cost{Currency: scope.Prices.Currency}
+		c.Cost = &Cost{Currency: scope.Prices.Currency, Decimals: scope.Prices.Decimals()}
 	}
 	limited, cancel := context.WithTimeout(ctx, scope.Patience)
 	defer cancel()
@@ -262,13 +262,17 @@ func (c *comparison) compareSpans(ctx context.Context, spans []fold.Span) error 
 	if err != nil {
 		return err
 	}
+	reaches, err := c.reachesOf(ctx, spans, rates, stored, drafted)
+	if err != nil {
+		return err
+	}
 	for i := range sheet.Rows {
 		t := sheet.Rows[i].Timeline
 		edited := c.edited(t)
 		before := attendance.Fold(t, stored, c.Now)
 		after := attendance.Fold(edited, drafted, c.Now)
 		if c.Cost != nil {
-			c.compareCosts(rates[t.Employee], version{t, stored, before}, version{edited, drafted, after}, sheet.Periods)
+			c.compareCosts(rates[t.Employee], version{t, stored, before}, version{edited, drafted, after}, reaches, sheet.Periods)
 		}
 		c.Checked += len(before)
 		c.checked[t.Employee] = true

@@ -152,7 +152,7 @@ func (m *moneyReader) read(cell moneyCell, ofRow string, per wages.Per) (wages.A
 func (m *moneyReader) resolve(number string, per wages.Per) byte {
 	mark := number[len(number)-4]
 	other := otherMark(mark)
-	decimals := m.options.Decimals()
+	decimals := m.options.WrittenDecimals()
 	isSalary := per != perHour && per != "" && decimals < 3
 	switch {
 	case m.marks[mark] && (m.marks[other] || isSalary):

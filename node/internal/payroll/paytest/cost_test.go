@@ -95,6 +95,7 @@ type bill struct {
 	*person
 	sums    map[post]int64
 	unrated bool
+	stored  days // the closed ones as they were paid
 }
 
 func (b *bill) rateOn(d date, job string) (current wageRate) {
@@ -116,7 +117,7 @@ func (b *bill) pay(d date, at post, hours float64, factor *big.Rat) {
 	case inSeconds(hours).Sign() == 0:
 	case rate != "":
 		b.sums[at] += toCents(exact(rate), inSeconds(hours), factor)
-	case !b.salaried(d):
+	default:
 		b.unrated = true
 	}
 }
@@ -153,6 +154,100 @@ func (b *bill) salary(d date) {
 		b.unrated = b.unrated || (b.employed(d) && !hasRate)
 		return
 	}
+	part := b.part(d)
+	planned, unpaid := b.planned(d), b.unpaidOn(d)
+	b.unrated = b.unrated || unpaid > planned
+	if planned == 0 {
+		unpaid = 0
+		for _, other := range b.term(d) {
+			planned += b.planned(other)
+			unpaid += min(b.unpaidOn(other), b.planned(other))
+		}
+	}
+	b.sums[b.postingOn(d)] += part - fraction(part, min(unpaid, planned), planned)
+}
+
+// fraction rounds a share of some cents.
+func fraction(cents, numerator, denominator int64) int64 {
+	if numerator == 0 {
+		return 0
+	}
+	return toCents(big.NewRat(cents, 100), big.NewRat(numerator, denominator))
+}
+
+// term returns the dates whose unpaid leave lowers the salary of a free day.
+func (b *bill) term(d date) (dates []date) {
+	for other := d - 31; other <= d+31; other++ {
+		monthly := b.rateOn(d, "").Per == "month"
+		if (monthly && other.time().Month() == d.time().Month()) || (!monthly && b.week(other) == b.week(d)) {
+			dates = append(dates, other)
+		}
+	}
+	return dates
+}
+
+// planned returns the seconds that whole days of leave would pay on a date, with its holiday.
+func (b *bill) planned(d date) int64 {
+	all, own := *b.person, *b.person
+	all.absences, own.absences = map[date]absence{}, maps.Clone(b.absences)
+	for other := d - 7; other <= d+7; other++ {
+		all.absences[other] = absence{kind: "any", part: "full"}
+	}
+	if a, absent := own.absences[d]; absent {
+		a.part, a.minutes = "full", 0
+		own.absences[d] = a
+	}
+	x, y := all.plan(d), own.plan(d)
+	return int64(math.Round(60 * max(x.timeOff+x.holiday, y.target+y.timeOff+y.holiday)))
+}
+
+// withheld returns the seconds of a holiday that are not paid because of unpaid leave, if the holiday pays some hours.
+func (b *bill) withheld(d date, hours float64) int64 {
+	if !b.unpaid(d) {
+		return 0
+	}
+	present := *b.person
+	present.absences = nil
+	return max(int64(math.Round(60*present.plan(d).holiday-3600*hours)), 0)
+}
+
+func unpaidSeconds(all amounts) (sum int64) {
+	for name, hours := range all {
+		if strings.HasPrefix(name, "unpaid_hours:") {
+			sum += int64(math.Round(hours * 3600))
+		}
+	}
+	return sum
+}
+
+func (b *bill) unpaidOn(d date) int64 {
+	if y := b.stored[d]; y != nil {
+		return unpaidSeconds(y.amounts) + b.withheld(d, y.amounts["holiday_hours"])
+	}
+	return 0
+}
+
+// adjustSalary prices a change of a closed day's unpaid leave.
+func (b *bill) adjustSalary(d date, difference amounts) {
+	if !b.salaried(d) {
+		return
+	}
+	planned := b.planned(d)
+	unpaid := unpaidSeconds(difference) + min(max(int64(math.Round(-3600*difference["holiday_hours"])), 0), b.withheld(d, 0))
+	b.unrated = b.unrated || max(unpaid, -unpaid) > planned
+	unpaid = min(max(unpaid, -planned), planned)
+	var free, all int64
+	for _, other := range b.term(d) {
+		all += b.planned(other)
+		if b.planned(other) == 0 && b.salaried(other) && slices.Equal(b.term(other), b.term(d)) {
+			free += b.part(other)
+		}
+	}
+	b.sums[b.postingOn(d)] -= fraction(b.part(d), unpaid, planned) + fraction(free, unpaid, all)
+}
+
+// part returns the cents of a salary that fall on a date.
+func (b *bill) part(d date) int64 {
 	rate := b.rateOn(d, "")
 	year, month, _ := d.time().Date()
 	begins := map[string]time.Time{
@@ -162,12 +257,15 @@ func (b *bill) salary(d date) {
 	until := func(end date) int64 {
 		return toCents(exact(rate.Salary), big.NewRat(int64(end-dateOf(begins)), int64(dateOf(ends)-dateOf(begins))))
 	}
-	b.sums[b.postingOn(d)] += until(d+1) - until(d)
+	return until(d+1) - until(d)
 }
 
 // billOfRun prices the first run as it was paid, or the next one with its adjustments and payouts.
 func (r *run) billOfRun(all prices, p *person, paid, due days, closed bool) *bill {
-	b := &bill{prices: all, person: p, sums: map[post]int64{}}
+	b := &bill{prices: all, person: p, sums: map[post]int64{}, stored: maps.Clone(due)}
+	for d := r.first; d <= r.closed; d++ {
+		b.stored[d] = paid[d]
+	}
 	for d := r.first; d <= r.last; d++ {
 		switch {
 		case closed && d <= r.closed:
@@ -180,6 +278,7 @@ func (r *run) billOfRun(all prices, p *person, paid, due days, closed bool) *bil
 				difference[name] -= hours
 			}
 			b.hours(d, difference)
+			b.adjustSalary(d, difference)
 		default:
 			b.hours(d, due[d].amounts)
 			b.salary(d)
@@ -228,7 +327,7 @@ func (r *run) compareBill(report *wages.Report, want *bill, from date) {
 		}
 	}
 	maps.DeleteFunc(want.sums, func(_ post, sum int64) bool { return sum == 0 })
-	unrated := slices.ContainsFunc(report.WithoutRate, func(who wages.Named) bool { return who.Employee == want.id })
+	unrated := slices.ContainsFunc(report.WithoutRate, func(who wages.Lacking) bool { return who.Employee == want.id })
 	if !maps.Equal(got, want.sums) || unrated != want.unrated {
 		r.t.Errorf("-seeds=%d-%[1]d -today=%s: from %s, %s costs %v cents and lacks a rate: %t; want %v and %t, with the rates %s and the supplements %v",
 			r.seed, r.today, from, want.id, got, unrated, want.sums, want.unrated, r.encode(want.rates[want.person]), want.supplements)

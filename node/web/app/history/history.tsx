@@ -16,6 +16,7 @@ const groups = [
   ["correction", "decision"],
   ["punches"],
   ["settings", "schedules", "holidays", "profile", "zone", "import_answers"],
+  ["wages"],
   ["sign_offs"],
   ["period", "rebuild"],
   ["export", "export_layouts", "employee export"],

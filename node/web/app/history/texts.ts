@@ -46,6 +46,7 @@ export const kind = texts({
   shift_drafts: ["Draft shifts", "Schichtentwürfe", "Borradores de turnos", "مسودات الورديات", "排班草稿"],
   shift_offers: ["Offered shift", "Angebotene Schicht", "Turno ofrecido", "وردية معروضة", "转让的班次"],
   shift_claims: ["Claimed shift", "Schichtübernahme", "Turno solicitado", "وردية مطلوبة", "认领的班次"],
+  wages: ["Wage rates", "Lohnsätze", "Tarifas", "معدلات الأجور", "工资标准"],
   work_limits: ["Personal limits", "Persönliche Grenzen", "Límites personales", "الحدود الشخصية", "个人工时限制"],
   leave_requests: ["Leave request", "Abwesenheitsantrag", "Solicitud de ausencia", "طلب إجازة", "请假申请"],
   balance_entries: ["Balance", "Saldo", "Saldo", "الرصيد", "余额"],

@@ -24,6 +24,7 @@ import { describeUse } from "./inspection";
 import { deviceName, type Names } from "./names";
 import { describeOwnPay } from "./own-pay";
 import { kind as kindWord, member, t } from "./texts";
+import { describeWages } from "./wages";
 
 export type Entry = Schemas["HistoryEntry"];
 type Change = Schemas["HistoryChange"];
@@ -167,6 +168,7 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),
   sign_offs: (v) => signOffWord("hours_signed", { hours: duration(Number(v.total_seconds)) }),
   own_pay: describeOwnPay,
+  wages: describeWages,
   punches: (v) => t("created", { n: Number(v.punches) }),
   api_key: (v) => join(...[v.key_state, v.scopes].flat().map((name) => keyWord.maybe(String(name)) ?? name)),
   inspection: (v) => join(v.label, describeUse(v)),

@@ -88,6 +88,9 @@ const slowReads = [
   "/v1/waiting-time/sum",
 ];
 
+/** A node works this long on an export, and on the costs of a large company. */
+const exportWait = 600_000;
+
 /**
  * A request without a final response is repeated, so every change must be idempotent. With a basis, which is the result of
  * an earlier read, the change is refused if that is out of date.
@@ -99,7 +102,8 @@ export function call<M extends Method, P extends PathWith<M>>(
   body?: Body<paths[P][M]> | Blob,
   basis?: object,
 ): Promise<Result<paths[P][M]>> {
-  const wait = method === "get" && !slowReads.includes(path as string) ? undefined : 35_000; // longer than a node works on it
+  const usual = method === "get" && !slowReads.includes(path as string) ? undefined : 35_000; // longer than a node works on it
+  const wait = path === "/v1/costs" ? exportWait : usual;
   return send({ method: method.toUpperCase(), path: address(path as string, params), body, wait, ifMatch: basis && tags.get(basis) });
 }
 
@@ -121,7 +125,7 @@ export async function download(
   path: PathWith<"get">,
   params: Params,
   name: string,
-  { footer = "", byteOrderMark = false, wait = 600_000 } = {},
+  { footer = "", byteOrderMark = false, wait = exportWait } = {},
 ): Promise<void> {
   const file = await send<Blob>({ path: address(path, params), as: "blob", wait });
   if (!(await file.slice(-100_000).text()).includes(footer)) throw new Error("the download was cut off");

@@ -62,7 +62,7 @@ function Figures({ costs }: { costs: Report }): VNode {
             <div key={side} class={side}>
               <dt class="soft">{t(side)}</dt>
               <dd>
-                <bdi>{money(costs.total[side], costs.currency)}</bdi>
+                <bdi>{money(costs.total[side], costs)}</bdi>
               </dd>
             </div>
           ))}
@@ -81,11 +81,12 @@ function Figures({ costs }: { costs: Report }): VNode {
 }
 
 /** The chart is a list, so that a screen reader can read every bar. */
-function Chart({ costs: { days, currency } }: { costs: Report }): VNode | null {
+function Chart({ costs }: { costs: Report }): VNode | null {
+  const { days } = costs;
   const highest = Math.max(...days.flatMap((day) => sides.map((side) => Number(day[side]))));
   if (highest <= 0) return null;
   const labelEvery = Math.ceil(days.length / 14);
-  const text = (day: Part): string => `${date(day.id)}: ${sides.map((side) => `${t(side)} ${money(day[side], currency)}`).join(", ")}`;
+  const text = (day: Part): string => `${date(day.id)}: ${sides.map((side) => `${t(side)} ${money(day[side], costs)}`).join(", ")}`;
   return (
     <ol class="cost-chart">
       {days.map((day, i) => (
@@ -112,7 +113,7 @@ interface PartsProps {
   over: boolean;
 }
 
-function Parts({ heading, parts, name, costs: { currency }, over }: PartsProps): VNode | null {
+function Parts({ heading, parts, name, costs, over }: PartsProps): VNode | null {
   if (!parts.some(({ id }) => id)) return null;
   return (
     <div class="card flush">
@@ -131,9 +132,9 @@ function Parts({ heading, parts, name, costs: { currency }, over }: PartsProps):
               <th scope="row">
                 <bdi>{id ? name(id) : t("none")}</bdi>
               </th>
-              <td>{money(planned, currency)}</td>
-              <td>{money(actual, currency)}</td>
-              {over && <td>{money(Number(actual) - Number(planned), currency, true)}</td>}
+              <td>{money(planned, costs)}</td>
+              <td>{money(actual, costs)}</td>
+              {over && <td>{money(Number(actual) - Number(planned), costs, true)}</td>}
             </tr>
           ))}
         </tbody>

@@ -3,30 +3,33 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { poll } from "../../src/tempo";
-import { address, type Load, type Params, Refusal, type Schemas, sourceOf, useGet } from "../lib/api";
+import { address, type Load, type Params, type Schemas, sourceOf, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { date } from "../lib/format";
 import { Link } from "../lib/router";
 import { title } from "../lib/titles";
 import { Loaded } from "../lib/ui";
-import { t as report } from "../report/texts";
 import { money, supplementName } from "./money";
 import { t } from "./texts";
 
 export type Report = Schemas["CostReport"];
 
 const mostNamed = 20;
+const omissions = ["hours", "overtime", "supplements", "payouts", "unpaid_leave"] as const;
 
 /** Says what a cost leaves out, so that nobody is taken as free. */
 export function Gaps({ of: { without_rate: people, unpriced } }: { of: Schemas["CostGaps"] }): VNode | null {
   const { may } = useApp();
   if (!people.length && !unpriced.length) return null;
-  const named = people.slice(0, mostNamed).map(({ name, employee }) => name || employee);
-  const names = named.join(", ") + (people.length > mostNamed ? ", …" : "");
+  const sentences = omissions.map((what) => {
+    const some = people.filter(({ left_out = ["hours"] }) => left_out.includes(what));
+    const named = some.slice(0, mostNamed).map(({ name, employee }) => name || employee);
+    const names = named.join(", ") + (some.length > mostNamed ? ", …" : "");
+    return some.length > 0 && t(`without_${what}`, { n: some.length, names });
+  });
   return (
     <p class="notice wait">
-      {people.length > 0 && t("withoutRate", { n: people.length, names })}{" "}
-      {unpriced.length > 0 && t("unpriced", { names: unpriced.map(supplementName).join(", ") })}{" "}
+      {sentences.filter(Boolean).join(" ")} {unpriced.length > 0 && t("unpriced", { names: unpriced.map(supplementName).join(", ") })}{" "}
       {may.wages && <Link to="/board/wages">{title("wages")}</Link>}
     </p>
   );
@@ -34,12 +37,11 @@ export function Gaps({ of: { without_rate: people, unpriced } }: { of: Schemas["
 
 /** Like Loaded, but it asks again until the days are up to date. */
 export function LoadedCosts({ from, children }: { from: Load<Report>; children(costs: Report): VNode }): VNode {
-  const { data, error } = from;
+  const { data } = from;
   useEffect(() => {
     const timer = data?.coverage?.settled === false ? setTimeout(sourceOf(data).reload, poll(5_000)) : undefined;
     return () => clearTimeout(timer);
   }, [from]);
-  if (error instanceof Refusal && error.code === "too_large") return <p class="notice">{report("too_large")}</p>;
   return <Loaded from={from}>{children}</Loaded>;
 }
 
@@ -51,12 +53,10 @@ export function PlannedCost({ week, drafts }: { week: Params; drafts?: boolean }
         {(costs) => (
           <>
             <p>
-              <strong>{t("plannedCost", { cost: money(costs.total.planned, costs.currency) })}</strong> {drafts && t("withDrafts")}{" "}
+              <strong>{t("plannedCost", { cost: money(costs.total.planned, costs) })}</strong> {drafts && t("withDrafts")}{" "}
               <Link to={address("/board/costs", week)}>{t("report")}</Link>
               <br />
-              <small>
-                {costs.days.map((day) => `${date(day.id, { weekday: "short" })} ${money(day.planned, costs.currency)}`).join(" · ")}
-              </small>
+              <small>{costs.days.map((day) => `${date(day.id, { weekday: "short" })} ${money(day.planned, costs)}`).join(" · ")}</small>
             </p>
             <Gaps of={costs} />
           </>
@@ -73,7 +73,7 @@ export function RunCost({ from, to, group }: { from: string; to: string; group?:
       {(costs) => (
         <>
           <p>
-            <strong>{t("runCost", { cost: money(costs.total.actual, costs.currency) })}</strong>{" "}
+            <strong>{t("runCost", { cost: money(costs.total.actual, costs) })}</strong>{" "}
             <Link to={address("/board/costs", { from, to })}>{t("report")}</Link>
           </p>
           <Gaps of={costs} />
@@ -90,7 +90,7 @@ export function CostEffect({ cost }: { cost?: Schemas["ImpactCost"] }): VNode | 
     <>
       {changed.map((part) => (
         <p key={part}>
-          <strong>{t(part, { cost: money(cost[part], cost.currency, true) })}</strong>
+          <strong>{t(part, { cost: money(cost[part], cost, true) })}</strong>
         </p>
       ))}
       <Gaps of={cost} />

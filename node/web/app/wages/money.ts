@@ -12,9 +12,21 @@ export type Rate = Schemas["WageRate"];
 
 export const times = ["hour", "week", "month", "year"] as const;
 
-export function money(amount: string | number, currency?: string, signed = false): string {
-  const style: Intl.NumberFormatOptions = currency ? { style: "currency", currency } : { minimumFractionDigits: 2 };
-  return Number(amount).toLocaleString(locale(), { ...style, maximumFractionDigits: 4, signDisplay: signed ? "exceptZero" : "auto" });
+/** The decimals come from the node, because browsers drop those of weak currencies. */
+export interface Currency {
+  currency?: string;
+  decimals?: number;
+}
+
+export const currencyOf = ({ options, decimals }: Schemas["Wages"]): Currency => ({ currency: options.currency, decimals });
+
+export function money(amount: string | number, { currency, decimals = 2 }: Currency, signed = false): string {
+  return Number(amount).toLocaleString(locale(), {
+    ...(currency && { style: "currency", currency }),
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: 4,
+    signDisplay: signed ? "exceptZero" : "auto",
+  });
 }
 
 /** Returns the amounts of a rate that a form has given as one amount and the time for which it is paid. */
@@ -24,7 +36,7 @@ export function amountsOf(amount: string, per: string, overtime = ""): Rate {
   return { salary: decimal(amount), per: per as Rate["per"], hourly: decimal(overtime) || undefined };
 }
 
-export function rateText({ hourly, salary, per, job, from }: Rate, currency?: string, workplace?: Workplace): string {
+export function rateText({ hourly, salary, per, job, from }: Rate, currency: Currency, workplace?: Workplace): string {
   const byHour = hourly && `${money(hourly, currency)} ${t("hour")}`;
   const amounts =
     salary && per ? [`${money(salary, currency)} ${t(per)}`, byHour && t("forOvertime", { rate: byHour })] : [byHour ?? t("ended")];

@@ -13,7 +13,7 @@ import { jobName, offered } from "../lib/workplace";
 import { saved } from "../people/parts";
 import { Choice } from "../settings/controls";
 import { AmountInput } from "./amount";
-import { amountsOf, type Rate, rateText, times } from "./money";
+import { amountsOf, currencyOf, type Rate, rateText, times } from "./money";
 import { t } from "./texts";
 
 export const explainOwnRate: Explain = ({ field }) => (field === "self_approval" ? t("ownRate") : undefined);
@@ -21,14 +21,15 @@ export const explainOwnRate: Explain = ({ field }) => (field === "self_approval"
 const send = (change: Schemas["RateChange"]): Promise<void> => call("post", "/v1/wages", {}, { changes: [change] }).then(saved);
 
 export function PersonDialog({ person: { employee, name }, onClose }: { person: Schemas["PersonWages"]; onClose(): void }): VNode {
-  const { workplace, zone } = useApp().company;
+  const { workplace } = useApp().company;
   const load = useGet("/v1/wages", { employee });
   return (
     <Dialog title={name || employee} onClose={onClose}>
       <Loaded from={load}>
-        {({ employees: [person], options }) => {
+        {(wages) => {
+          const [person] = wages.employees;
           const { rates = [], history = [] } = person ?? {};
-          const text = (rate: Rate): string => rateText(rate, options.currency, workplace);
+          const text = (rate: Rate): string => rateText(rate, currencyOf(wages), workplace);
           return (
             <div class="stack">
               {rates.map((rate) => (
@@ -44,18 +45,9 @@ export function PersonDialog({ person: { employee, name }, onClose }: { person: 
                 </div>
               ))}
               <NewRate key={history.at(-1)?.at} employee={employee} first={!rates.length} />
-              {history.length > 0 && (
+              {person && history.length > 0 && (
                 <Fold title={t("history")}>
-                  {[...history].reverse().map((change) => (
-                    <p key={JSON.stringify(change)}>
-                      {change.old && `${text(change.old)} → `}
-                      {change.new ? text(change.new) : t("removed")}
-                      <br />
-                      <small>
-                        {dateTime(change.at, zone)} <bdi>{change.by}</bdi>
-                      </small>
-                    </p>
-                  ))}
+                  <Changes key={history.at(-1)?.at} of={person} text={text} />
                 </Fold>
               )}
             </div>
@@ -63,6 +55,32 @@ export function PersonDialog({ person: { employee, name }, onClose }: { person: 
         }}
       </Loaded>
     </Dialog>
+  );
+}
+
+/** Lists a page of the history, the newest first, and on request the page before it. */
+function Changes({ of: page, text }: { of: Schemas["PersonWages"]; text(rate: Rate): string }): VNode {
+  const { zone } = useApp().company;
+  const [earlier, setEarlier] = useState<Schemas["PersonWages"]>();
+  const readEarlier = async (): Promise<void> => {
+    const { employees } = await call("get", "/v1/wages", { employee: page.employee, history_cursor: page.earlier_history });
+    setEarlier(employees[0]);
+  };
+  return (
+    <>
+      {[...(page.history ?? [])].reverse().map((change) => (
+        <p key={JSON.stringify(change)}>
+          {change.old && `${text(change.old)} → `}
+          {change.new ? text(change.new) : t("removed")}
+          <br />
+          <small>
+            {dateTime(change.at, zone)} <bdi>{change.by}</bdi>
+          </small>
+        </p>
+      ))}
+      {earlier && <Changes of={earlier} text={text} />}
+      {page.earlier_history && !earlier && <Action run={readEarlier}>{t("earlier")}</Action>}
+    </>
   );
 }
 

@@ -13,7 +13,7 @@ import { ImportDialog } from "../people/import";
 import { saved, TeamFilter } from "../people/parts";
 import { t as people } from "../people/texts";
 import { AmountInput } from "./amount";
-import { amountsOf, type Rate, rateText, times } from "./money";
+import { amountsOf, currencyOf, type Rate, rateText, times } from "./money";
 import { OptionsDialog } from "./options";
 import { explainOwnRate, PersonDialog } from "./person";
 import { t } from "./texts";
@@ -44,11 +44,11 @@ export function Wages(): VNode {
         </label>
       </div>
       <Loaded from={load}>
-        {({ employees, options, next }) => (
+        {(wages) => (
           <>
-            <Everyone list={employees} currency={options.currency} onOpen={setOpen} />
-            {pager(next)}
-            {open === "options" && <OptionsDialog options={options} onClose={close} />}
+            <Everyone wages={wages} onOpen={setOpen} />
+            {pager(wages.next)}
+            {open === "options" && <OptionsDialog options={wages.options} onClose={close} />}
           </>
         )}
       </Loaded>
@@ -62,7 +62,9 @@ export function Wages(): VNode {
 const current = (rates: Rate[], today: string): Rate[] =>
   rates.filter((rate, i) => !rates.slice(i + 1).some((later) => later.job === rate.job && (later.from ?? "") <= today));
 
-function Everyone({ list, currency, onOpen }: { list: Person[]; currency?: string; onOpen(person: Person): void }): VNode {
+function Everyone({ wages, onOpen }: { wages: Schemas["Wages"]; onOpen(person: Person): void }): VNode {
+  const list = wages.employees;
+  const { currency } = wages.options;
   const { workplace, today } = useApp().company;
   const unrated = list.filter(({ rates }) => !rates.length);
   const save = async (value: (name: string) => string): Promise<void> => {
@@ -90,7 +92,7 @@ function Everyone({ list, currency, onOpen }: { list: Person[]; currency?: strin
               </th>
               <td>
                 {current(person.rates, today).map((rate) => (
-                  <div key={`${rate.from} ${rate.job}`}>{rateText(rate, currency, workplace)}</div>
+                  <div key={`${rate.from} ${rate.job}`}>{rateText(rate, currencyOf(wages), workplace)}</div>
                 ))}
                 {!person.rates.length && <FirstRate person={person} />}
               </td>
