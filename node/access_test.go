@@ -151,7 +151,7 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 	f.want(201, f.link(auth.Kiosk, "door"), "POST /v1/punches", clockIn("lea", "door", now))
 	f.want(200, f.link(auth.Employee, "anna"), "GET /v1/me", nil)
 
-	if _, err := f.w.store.EraseEmployee(longtest.Context(t), access.Operator("test"), f.id, "lea", "request"); err != nil {
+	if _, err := f.w.store.EraseEmployee(longtest.Context(t), access.Operator("test"), f.id, "lea", "request", true); err != nil {
 		t.Fatal(err)
 	}
 	f.awaitSignedOut(phone, desk)

@@ -73,13 +73,17 @@ func (c *employeeExport) Run(ctx context.Context, out io.Writer) error {
 type employeeErase struct {
 	privacy
 	person
-	Reason string `help:"Reason, for the audit log. It must not name the employee." required:""`
+	Reason      string `help:"Reason, for the audit log. It must not name the employee." required:""`
+	ConfirmOwed bool   `help:"Erase the employee although something is still owed. Without this, the command lists those amounts and erases nothing. The audit log records them."`
 }
 
 // Run implements the command.
 func (c *employeeErase) Run(ctx context.Context, out io.Writer) error {
 	return c.run(ctx, func(ctx context.Context, db *store.DB) error {
-		done, err := db.EraseEmployee(ctx, c.actor(), c.Company, c.Employee, c.Reason)
+		done, err := db.EraseEmployee(ctx, c.actor(), c.Company, c.Employee, c.Reason, c.ConfirmOwed)
+		if punch.CodeOf(err) == punch.Conflict {
+			return err
+		}
 		if err != nil {
 			return fmt.Errorf("%w; an erasure that has begun goes on when the command runs again", err)
 		}

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -69,7 +69,7 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 	var report timesheet.Report
 	r.sums = r.query.Employee == "" // one person's report lists the days
 	err = r.each(c, func(person *timesheet.SummedPerson) error {
-		person.Payouts = r.run.Bank[person.Employee]
+		person.Payouts = r.run.Pay.People[person.Employee].Bank
 		report.Add(person, !r.sums)
 		return nil
 	})
@@ -124,17 +124,20 @@ func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader,
 	if err != nil || !withDays {
 		return r, err
 	}
-	accounts := bank.Query{Among: r.query.Among, From: dates.From, To: dates.To}
+	accounts := store.RunQuery{Among: r.query.Among, From: dates.From, To: dates.To}
 	if r.query.Employee != "" {
 		accounts.Only = []string{r.query.Employee}
 	}
-	r.run.Bank, err = a.bankPayouts(c, &r.company, accounts)
+	r.run.Pay, err = a.payRun(c, &r.company, accounts)
 	return r, err
 }
 
-// leavers returns the people who are paid banked overtime after their last day, and so are not among the report's people.
+// leavers returns the people who are paid after their last day, and so are not among the report's people.
 func (r *reportReader) leavers(c *call) (list []board.Person, _ error) {
-	unlisted := maps.Clone(r.run.Bank)
+	unlisted := make(map[string]bool)
+	for _, employee := range r.run.Pay.Payees() {
+		unlisted[employee] = true
+	}
 	for _, listed := range r.people {
 		delete(unlisted, listed.Employee)
 	}
@@ -204,7 +207,7 @@ func (r *reportReader) list(c *call, home string) (err error) {
 
 func (r *reportReader) settle(c *call, home string, s fold.Settlement) {
 	sources := timesheet.NewCompleteness(r.company.completenessOfRun(&r.run))
-	r.covered = c.api.settle(c, home, reliance{Settlement: s, sources: sources, patience: pagePatience})
+	r.covered = c.api.settle(c, home, reliance{Settlement: s, sources: sources, patience: pagePatience, payouts: bank.Exists(r.company.Settings)})
 	if r.covered.Done {
 		r.look = board.Look{Fresh: true, Nearby: !r.look.Fresh}
 	}

@@ -5,7 +5,11 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/region"
 )
@@ -27,6 +31,8 @@ type reliance struct {
 	patience time.Duration
 	// othersPending says that the people were chosen by their days, and that a pending fold of someone else may add to them.
 	othersPending bool
+	// payouts says that the response has payouts of banked overtime, which depend on all earlier dates.
+	payouts bool
 }
 
 // coverage is how complete a response is (invariant 11).
@@ -74,8 +80,29 @@ func (a *API) settleDays(c *call, r *reliance) (fold.Settled, error) {
 	if err != nil {
 		return fold.Settled{}, err
 	}
+	if r.payouts && !payperiod.AllClosed(periods, r.From, r.To) {
+		if r.Since, err = a.store.FirstRecord(ctx, string(r.Home), r.Company, max(r.From-bank.Reach, attendance.MinDate+1)); err != nil {
+			return fold.Settled{}, err
+		}
+	}
 	r.From = timesheet.PaidFrom(r.From, r.To, periods)
 	return a.deps.Settle(c.ctx, r.Settlement, a.cfg.Tempo.Limit(r.patience)-time.Since(began)), nil
+}
+
+// payRun reads what some dates pay beside their days. The caller must have settled them, with their payouts.
+func (a *API) payRun(c *call, co *company, q store.RunQuery) (run payable.Run, err error) {
+	q.Company = c.caller.Company
+	if bank.Exists(co.Settings) {
+		q.Today = co.today()
+	}
+	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
+		read, err := a.store.Run(c.ctx, home, q)
+		if err == nil {
+			run = *read
+		}
+		return err
+	})
+	return run, err
 }
 
 // mayBePending reports whether anyone's days up to a date may be waiting for a refold.

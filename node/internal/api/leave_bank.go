@@ -163,18 +163,3 @@ func (a *API) explainBank(c *call, home string, co *company, key fold.DayKey) (w
 	}
 	return w, nil
 }
-
-// bankPayouts returns what some dates pay out of banked overtime, by employee, or nil if the company has no bank. The caller must
-// have settled those dates.
-func (a *API) bankPayouts(c *call, co *company, q bank.Query) (all map[string][]bank.Payout, err error) {
-	if !bank.Exists(co.Settings) {
-		return nil, nil //nolint:nilnil // most companies have no bank
-	}
-	q.Company = c.caller.Company
-	q.Today = co.today()
-	err = a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
-		all, err = a.store.BankPayouts(c.ctx, home, q)
-		return err
-	})
-	return all, err
-}

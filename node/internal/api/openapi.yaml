@@ -1168,10 +1168,10 @@ paths:
         once, at most three for a company and two for a caller, and answers others 503. An export ends after ten minutes, and
         when its reader takes nothing for 30 s. From level 2 of degradation on there are no exports.
 
-        `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
+        In `totals`, `payable` is what to pay: in JSON a list of `PayLine`, and in CSV the sum of each amount. The other figures are the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
         counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
         were closed. `flexitime_balance_seconds` in `totals` is the balance of `/v1/flexitime` at the end of `to`.
-        In JSON, a total lists any `payouts` and `bank_payouts` on the dates, and people with payouts but no days follow the others.
+        In JSON, a total also lists any `payouts` and `bank_payouts` on the dates. People with payouts but no days follow the others.
 
         `folds_pending` in the last line of `days` and `totals` is true while corrections or changes of the roster wait
         for their fold. The rows may lack these changes, so export again later. It is also true if the days could not all
@@ -1874,6 +1874,10 @@ paths:
         Content-Length, so a download that is cut off fails. A saved layout need not have columns for completeness, so
         incomplete hours are refused with `conflict` unless `accept_incomplete` is set.
 
+        A layout must map or exclude each payable amount that is not zero for some person, site or job. Otherwise the export is
+        refused with `conflict` and the field `exclude`. The problem lists the amounts in `unanswered`, and its `detail` ends with
+        the parameter that answers it.
+
         Payouts on the dates add the amounts `payout_days:KIND`, `payout_hours:KIND` and `flexitime_payout_hours`, in the unit
         in which they were entered. Someone who left before the dates and has a payout gets a row at the end.
       parameters:
@@ -1888,6 +1892,12 @@ paths:
         - {name: format, in: query, description: "`csv` by default with a layout, otherwise `xlsx`.", schema: {type: string, enum: [xlsx, csv]}}
         - {name: layout, in: query, description: The id of a saved CSV layout., schema: {type: string}}
         - {name: accept_incomplete, in: query, description: Use the layout even if hours may be missing., schema: {type: string, enum: ["1"]}}
+        - name: exclude
+          in: query
+          description: |
+            Payable amounts or groups, as in a layout's `excludes`, that this download of a layout may lack. They are separated by
+            commas, and a backslash goes before a comma or a backslash within a name. The history records them.
+          schema: {type: string, example: "absence_hours:jury,payout_days"}
         - {name: language, in: query, description: The workbook's language., schema: {type: string, enum: [en, de, es, ar, zh], default: en}}
         - {$ref: "#/components/parameters/Fresh"}
       responses:
@@ -4233,6 +4243,7 @@ paths:
       description: Lists people in the order of their names, also those without a rate. For owners, payroll and operators.
       parameters:
         - {name: employee, in: query, description: "Only this employee, with `history`.", schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - {name: history_cursor, in: query, description: "The value of `earlier_history` in a response.", schema: {type: string}}
         - {name: search, in: query, description: A part of a name or an id., schema: {type: string, maxLength: 200}}
         - {name: state, in: query, description: "`active` by default.", schema: {type: string, enum: [active, left, all]}}
         - {$ref: "#/components/parameters/Team"}
@@ -4292,8 +4303,8 @@ paths:
       summary: Actual and planned gross wages
       description: |
         The actual cost prices what the payroll export of the same dates pays, and the salaries until today. The planned cost assumes
-        that everybody works exactly her shifts. Managers may ask only under `managers_see_costs`, and get their own people. The
-        limits are those of `/v1/attendance-report`.
+        that everybody works exactly her shifts. Managers may ask only under `managers_see_costs`, and get their own people. A report
+        of more people than `/v1/attendance-report` takes counts as an export, and has no ETag.
       parameters:
         - {name: from, in: query, required: true, description: The first work date., schema: {type: string, format: date}}
         - {name: to, in: query, required: true, description: The last work date., schema: {type: string, format: date}}
@@ -4304,12 +4315,16 @@ paths:
         - {name: except, in: query, description: Everyone but the people of `teams` and `sites`., schema: {type: string, enum: ["1"]}}
         - {name: only, in: query, description: "Calculates one side, and leaves the other at zero.", schema: {type: string, enum: [planned, actual]}}
         - {name: drafts, in: query, description: 1 plans with the unpublished shifts. A key also needs the scope `manage_shifts`., schema: {type: integer, enum: [1]}}
-        - {name: format, in: query, description: "`csv` returns the rows as a file.", schema: {type: string, enum: [json, csv]}}
+        - {name: format, in: query, description: "`csv` returns the rows as a file, each with what it leaves out and how complete the report is.", schema: {type: string, enum: [json, csv]}}
         - {$ref: "#/components/parameters/Fresh"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
-          description: The report.
+          description: The report. Only a file with actual costs has the headers.
+          headers:
+            Punchclock-Complete-Until: {description: Every source has delivered its punches up to this time., schema: {type: string}}
+            Punchclock-Restored-At: {description: These dates may have been paid before the database was restored at this time., schema: {type: string}}
+            Punchclock-Outstanding: {description: The number of outstanding sources., schema: {type: integer}}
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CostReport"}
@@ -4858,6 +4873,7 @@ components:
         id: {$ref: "#/components/schemas/PunchID"}
         reason: {type: string}
         booked_on: {type: string, format: date, description: Marks a correction of a closed day. The pay run of this date has it.}
+        settled: {type: boolean, description: "Marks hours that stay in the account after a change of their day, because they had been used."}
     BankAccount:
       type: object
       description: In seconds of time off. Opening, earned and manual add up to taken, paid out and the balance.
@@ -5610,7 +5626,7 @@ components:
         seq: {type: integer, format: int64, minimum: 1}
         kind:
           description: >-
-            `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` or `retention`. Kinds are added; skip the
+            `day`, `correction`, `decision`, `adjustment`, `pay`, `period`, `erasure` or `retention`. Kinds are added; skip the
             kinds that you do not know. An `erasure` names an employee whose data must go. A `retention` stands for all
             changes before it, which are gone, unless its document has `restored_at`: then it marks a restore of the
             database, and only the changes in `lost` are gone.
@@ -5623,13 +5639,14 @@ components:
     ChangeDocument:
       type: object
       description: >-
-        The `kind` of the change selects the schema: the whole day, correction, adjustment or period, and with a decision
+        The `kind` of the change selects the schema: the whole day, correction, adjustment, list of a run or period, and with a decision
         its correction. After an erasure only totals are left, and nothing of a correction.
       anyOf:
         - {$ref: "#/components/schemas/Day"}
         - {$ref: "#/components/schemas/Correction"}
         - {$ref: "#/components/schemas/Adjustment"}
         - {$ref: "#/components/schemas/PeriodChange"}
+        - {$ref: "#/components/schemas/PayChange"}
         - {$ref: "#/components/schemas/RetentionChange"}
     PeriodChange:
       type: object
@@ -5641,6 +5658,31 @@ components:
         closed: {type: boolean}
         changed_by: {type: string}
         changed_at: {type: string, format: date-time}
+        pay_lists:
+          type: integer
+          description: >-
+            Of a closing: how many changes of the kind `pay` directly precede it. It is missing if the closing has frozen no lists,
+            because an earlier release has made it or an upgrade was under way.
+    PayChange:
+      type: object
+      description: All that a run pays one person, as its closing has frozen it.
+      required: [period, from, to, payable]
+      properties:
+        period: {$ref: "#/components/schemas/Name"}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        payable: {type: array, items: {$ref: "#/components/schemas/PayLine"}}
+    PayLine:
+      type: object
+      description: One payable amount from one source, at one site and in one job.
+      required: [amount, source]
+      properties:
+        amount: {type: string, description: "A column of the payroll export, such as `overtime_hours:1.5`.", example: regular_hours}
+        source: {type: string, description: "`day`, `adjustment`, `payout`, `bank` or `settled`. Later releases may add more."}
+        site: {type: string}
+        job: {type: string}
+        seconds: {type: integer, description: "Not multiplied, and negative if the line takes something back."}
+        days: {type: number, description: "In place of `seconds`, for a payout in days."}
     RetentionChange:
       type: object
       properties:
@@ -5675,7 +5717,7 @@ components:
               type: string
               description: |
                 A kind of roster, `shifts`, `leave_requests`, `leave_allowances`, `balance_entries`, `sign_offs`,
-                `profile`, `punches` for an import, `own_pay` for what the checklist of a pay run lists, or an action of the audit log
+                `profile`, `wages` for those who may see wages, `punches` for an import, `own_pay` for what the checklist of a pay run lists, or an action of the audit log
                 such as `correction`, `decision`, `roles`, `period` or `sign-in`. Kinds may be added.
             employee: {type: string}
             name: {type: string}
@@ -6070,6 +6112,19 @@ components:
       required: [layouts]
       properties:
         layouts: {type: object, additionalProperties: {$ref: "#/components/schemas/PayLayout"}}
+        template_excludes:
+          type: object
+          description: By id, the exclusions that copies of a shipped template have besides their own `excludes`.
+          additionalProperties: {type: array, items: {type: string}}
+    UnansweredAmounts:
+      type: array
+      description: The payable amounts that a layout neither maps nor excludes.
+      items:
+        type: object
+        required: [amount, quantity]
+        properties:
+          amount: {type: string, example: "absence_hours:jury"}
+          quantity: {type: number, description: "The sum over all people, in hours, or in days for `payout_days`. Adjustments can make it zero or negative."}
     PayLayout:
       type: object
       required: [name, separator, decimal_mark, columns]
@@ -6110,6 +6165,14 @@ components:
         amounts_row:
           type: boolean
           description: Allows amounts as columns beside pay codes. They get a row of their own, unless all are zero.
+        excludes:
+          type: array
+          maxItems: 50
+          items: {type: string, example: "absence_hours:jury"}
+          description: |
+            The payable amounts that are paid in another way, and so need no column or pay code. The groups `overtime_hours`,
+            `absence_hours`, `premium_hours`, `payout_days` and `payout_hours` stand for all their parts. An exclusion never
+            removes a column. Saving any is refused with `upgrading` until the company's `features` have `layout_excludes`.
     PayField:
       type: object
       required: [field, label]
@@ -6171,6 +6234,42 @@ components:
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         misplaced_punches: {$ref: "#/components/schemas/MisplacedPunches"}
+        unanswered:
+          type: object
+          description: The saved layouts whose export of this run would be refused. A closed run has it too.
+          required: [layouts]
+          properties:
+            incomplete: {type: boolean, description: "Adding up the run failed or took too long, so the layouts were not checked."}
+            layouts:
+              type: array
+              maxItems: 20
+              items:
+                type: object
+                required: [layout, name, amounts]
+                properties:
+                  layout: {type: string, description: The layout's id.}
+                  name: {type: string}
+                  amounts: {$ref: "#/components/schemas/UnansweredAmounts"}
+        bank_debts:
+          type: object
+          description: |
+            The people whose account of banked overtime is negative on the run's last date, or today if that is earlier. No run
+            deducts a debt from pay. A closed run has it too. Only for callers who may read `/v1/overtime-bank`.
+          required: [count, first]
+          properties:
+            count: {type: integer}
+            incomplete: {type: boolean, description: "The search failed or took too long, so people may be missing."}
+            first:
+              type: array
+              maxItems: 20
+              description: The largest debts.
+              items:
+                type: object
+                required: [employee, balance_seconds]
+                properties:
+                  employee: {type: string}
+                  name: {type: string}
+                  balance_seconds: {type: integer, format: int64, maximum: -1}
         own_pay:
           type: object
           description: What people did without a second person that raises their own pay in this run, or can do so. A closed run has it too.
@@ -6929,6 +7028,7 @@ components:
         sealed_at: {type: string, format: date-time}
         by: {type: string, description: Who closed or reopened the period.}
         people: {type: integer, description: "Of a closing, or a reopening that interrupts one: how many statements directly precede it."}
+        covers_pay: {type: boolean, description: "Of a closing and its statements: everyone whom the run pays has a statement with `pay`."}
         hidden:
           type: array
           description: For each disclosure, the SHA-256 of its `of`, `salt` and `value`, joined by line feeds.
@@ -7006,6 +7106,27 @@ components:
                     state: {type: string}
               hours: {$ref: "#/components/schemas/SealedHours"}
         totals: {$ref: "#/components/schemas/SealedHours"}
+        pay: {$ref: "#/components/schemas/SealedPay"}
+    SealedPay:
+      type: object
+      description: >-
+        What the run pays the person. It depends on earlier runs too, so it does not follow from the statement's punches. The kinds
+        of absence and of leave in the amounts are hidden, as in `absence_hours:#001`.
+      properties:
+        list: {type: array, description: The list that the closing has frozen., items: {$ref: "#/components/schemas/PayLine"}}
+        payouts: {type: array, description: The payouts of leave and flexitime., items: {$ref: "#/components/schemas/PayLine"}}
+        bank: {type: array, items: {$ref: "#/components/schemas/BankPayout"}}
+        offsets:
+          type: array
+          description: What the run pays and banks differently from its days and adjustments, because the bank has settled those hours.
+          items:
+            type: object
+            required: [date, work_date]
+            properties:
+              date: {type: string, format: date}
+              work_date: {type: string, format: date}
+              shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
+              banked: {type: array, items: {$ref: "#/components/schemas/Banked"}}
     SealedPlan:
       type: object
       description: What the person was to work in and near the period.
@@ -7739,15 +7860,16 @@ components:
         name: {type: string}
         team: {type: string}
         rates: {type: array, description: In the order of their dates., items: {$ref: "#/components/schemas/WageRate"}}
+        earlier_history: {type: string, description: "Send it as `history_cursor` for the changes before those in `history`."}
         history:
           type: array
-          description: "The last 100 changes, the oldest first."
+          description: "The changes that the latest 100 requests have made, the oldest first."
           items:
             type: object
             required: [at, by]
             properties:
               at: {type: string, format: date-time}
-              by: {type: string, description: Empty if that person has been erased.}
+              by: {type: string, description: "As `actor` in the history. In a change by release 0.7, it is empty if that person has been erased."}
               old: {$ref: "#/components/schemas/WageRate"}
               new: {$ref: "#/components/schemas/WageRate"}
     Wages:
@@ -7755,6 +7877,7 @@ components:
       required: [options, employees]
       properties:
         options: {$ref: "#/components/schemas/WageOptions"}
+        decimals: {type: integer, description: The currency's decimals in ISO 4217.}
         employees: {type: array, items: {$ref: "#/components/schemas/PersonWages"}}
         next: {type: string}
     Costs:
@@ -7775,15 +7898,23 @@ components:
       required: [without_rate, unpriced]
       properties:
         currency: {type: string}
+        decimals: {type: integer, description: "The currency's decimals in ISO 4217, to which costs are rounded."}
         without_rate:
           type: array
-          description: The people whose cost is missing or too low, because they had hours or were employed without a rate.
+          description: The people whose cost is missing or incomplete, because none of their rates can price something.
           items:
             type: object
             required: [employee]
             properties:
               employee: {type: string}
               name: {type: string}
+              left_out:
+                type: array
+                description: |
+                  `hours` if the person had hours or was employed without a rate, and `overtime` or `supplements` beside a salary without an
+                  hourly rate. `payouts` is leave or flexitime that is paid out in days or without an hourly rate. `unpaid_leave` is more
+                  unpaid leave than a date has planned hours, which does not lower the salary. Values may be added.
+                items: {type: string}
         unpriced: {type: array, description: The hours that occur and have no entry in `supplements`., items: {type: string}}
     CostReport:
       allOf:
@@ -7943,7 +8074,7 @@ components:
       example: https://payroll.example.com/punchclock
     WebhookKinds:
       description: >-
-        The kinds of change to deliver, among `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` and
+        The kinds of change to deliver, among `day`, `correction`, `decision`, `adjustment`, `pay`, `period`, `erasure` and
         `retention`, and the kinds of notice, such as `notice.clock_in_reminder`. Later releases may offer more.
       type: array
       minItems: 1
@@ -8886,6 +9017,7 @@ components:
         <<: *problem
         result: {$ref: "#/components/schemas/RosterResult"}
         fault: {$ref: "#/components/schemas/FileFault"}
+        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
   responses:
     Refused:
       description: The request failed. `code` says why, and `final` whether repeating it can help.

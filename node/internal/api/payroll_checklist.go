@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 )
 
 // withPartOfTime calls search with a deadline that leaves a third of the request's remaining time to the rest of the checklist,
@@ -38,11 +39,7 @@ func (a *API) layoutQuestions(c *call, r *chosenRun) (questions payroll.Question
 		run := a.newPayExport(c, q)
 		run.Settings = r.co.Settings
 		run.Periods = r.calendar.Stored
-		run.Payouts = payroll.Payouts{}
-		if err := a.eachPayout(c, &q.ExportQuery, run.Payouts.Add); err != nil {
-			return err
-		}
-		if run.Bank, err = a.bankPayouts(c, &r.co, bank.Query{From: r.From, To: r.To}); err != nil {
+		if run.Pay, err = a.payRun(c, &r.co, store.RunQuery{From: r.From, To: r.To}); err != nil {
 			return err
 		}
 		questions.Layouts, err = run.Questions(r.layouts)

@@ -12,8 +12,6 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed"
-	"github.com/punchclock/punchclock/node/internal/leave/bank"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
@@ -21,9 +19,6 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
-
-// payoutsPage is how many payouts an export reads at once. With the longest reasons, a page has a few megabytes.
-const payoutsPage = 2000
 
 type payExportQuery struct {
 	exportQuery
@@ -94,7 +89,7 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 	if err != nil {
 		return err
 	}
-	run, co, err := a.describePayExport(c, q)
+	run, err := a.describePayExport(c, q)
 	if err != nil {
 		return err
 	}
@@ -103,9 +98,7 @@ func (a *API) sendPayroll(c *call, q *payExportQuery) error {
 		return err
 	}
 	run.Calculating = e.Complete.Unchecked != "" && !run.Closed(q.From, q.To)
-	if run.Bank, err = a.bankPayouts(c, co, bank.Query{From: q.From, To: q.To}); err != nil {
-		return err
-	}
+	run.Pay = e.Pay
 	var file *payroll.CSV
 	if q.Format == "csv" {
 		if file, err = run.CSV(layout); err != nil {
@@ -173,7 +166,7 @@ func (a *API) newPayExport(c *call, q *payExportQuery) *payroll.Export {
 }
 
 // describePayExport reads completeness before any day, so that the file is at least as complete as it says.
-func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, *company, error) {
+func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, error) {
 	run := a.newPayExport(c, q)
 	var co company
 	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
@@ -198,13 +191,10 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, *c
 		return err
 	})
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	if run.RestoredAt, err = a.mayHaveBeenPaid(c, q.From, q.To); err != nil {
-		return nil, nil, err
-	}
-	run.Payouts = payroll.Payouts{}
-	return run, &co, a.eachPayout(c, &q.ExportQuery, run.Payouts.Add)
+	run.RestoredAt, err = a.mayHaveBeenPaid(c, q.From, q.To)
+	return run, err
 }
 
 // completenessOfRun is like completeness, but knows that a restore cannot have lost the hours of a run that was closed before
@@ -214,56 +204,6 @@ func (co *company) completenessOfRun(run *payroll.Export) (board.Completeness, *
 		return timesheet.ClosedCompleteUntil(&co.Company, run.To, run.ClosedAt(), co.now)
 	}
 	return co.completeness(run.To)
-}
-
-// eachPayout visits the payouts whose dates lie in an export.
-func (a *API) eachPayout(c *call, export *feed.ExportQuery, visit func(*ledger.Listed)) error {
-	span := board.Span{Company: export.Company, From: export.From, To: export.To}
-	q := store.PayoutQuery{Span: span, Limit: payoutsPage}
-	for {
-		var page []ledger.Listed
-		err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
-			page, err = a.store.Payouts(c.ctx, home, q)
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		for i := range page {
-			visit(&page[i])
-		}
-		if len(page) < q.Limit {
-			return nil
-		}
-		last := &page[len(page)-1]
-		q.AfterEmployee = last.Employee
-		q.AfterID = last.ID.String()
-	}
-}
-
-// payoutExports is the feed.PayoutReader of a call.
-type payoutExports struct{ call *call }
-
-// ExportPayouts leaves out the reasons, which would take most of the memory.
-func (p payoutExports) ExportPayouts(q *feed.ExportQuery) (map[string][]ledger.Entry, error) {
-	all := map[string][]ledger.Entry{}
-	return all, p.call.api.eachPayout(p.call, q, func(e *ledger.Listed) {
-		e.Reason = ""
-		all[e.Employee] = append(all[e.Employee], e.Entry)
-	})
-}
-
-// ExportBankPayouts reads nothing but the settings of a company without a bank.
-func (p payoutExports) ExportBankPayouts(q *feed.ExportQuery) (map[string][]bank.Payout, error) {
-	var co company
-	err := p.call.api.deps.Homes.AtHome(p.call.ctx, q.Company, func(home string) (err error) {
-		co, err = p.call.api.company(p.call, home, board.Look{Fresh: true})
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return p.call.api.bankPayouts(p.call, &co, bank.Query{From: q.From, To: q.To})
 }
 
 // stallWriter extends the write deadline by exportStall before each write. A long download therefore succeeds as long as

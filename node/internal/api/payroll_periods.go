@@ -10,6 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/punch"
@@ -100,7 +101,7 @@ func (a *API) setPeriod(c *call) (reply, error) {
 		}
 		what := change.Period{Period: p, AcceptIncomplete: w.AcceptIncomplete, Sources: co.Sources, At: c.at}
 		if p.Closed {
-			if what.Settled, err = a.refold(c, home, &p); err != nil {
+			if what.Settled, err = a.refold(c, home, &p, bank.Exists(co.Settings)); err != nil {
 				return err
 			}
 		}
@@ -138,16 +139,16 @@ func (a *API) foldReopened(c *call, home string, p *change.PeriodResult) (err er
 	// then skip the people whom that one has already folded. With one more date it starts from the beginning.
 	dates := p.Period
 	dates.To = min(dates.To+1, attendance.MaxDate)
-	settled, err := a.refold(c, home, &dates)
+	settled, err := a.refold(c, home, &dates, false)
 	if err != nil || !settled.Done || len(queued) == 0 {
 		return err
 	}
 	return a.store.Done(c.ctx, region.Name(home), queued)
 }
 
-// refold folds every day of a period from its punches.
-func (a *API) refold(c *call, home string, p *payperiod.Period) (fold.Settled, error) {
+// refold folds every day of a period from its punches. With payouts, it also settles the earlier days that those depend on.
+func (a *API) refold(c *call, home string, p *payperiod.Period, payouts bool) (fold.Settled, error) {
 	days := fold.Settlement{From: p.From, To: p.To, Refold: true}
-	covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience})
+	covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience, payouts: payouts})
 	return covered.Settled, covered.err
 }

@@ -13,7 +13,9 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/payroll"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -88,9 +90,10 @@ func (a *API) export(c *call) (reply, error) {
 func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 	var complete feed.Completeness
 	var source feed.ExportStore = a.store
-	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) error {
-		co, err := a.company(c, home, board.Look{Fresh: true})
-		if err != nil {
+	var co company
+	pays := q.What == "totals" || q.What == "payroll"
+	err := a.deps.Homes.AtHome(c.ctx, q.Company, func(home string) (err error) {
+		if co, err = a.company(c, home, board.Look{Fresh: true}); err != nil {
 			return err
 		}
 		if q.localDates {
@@ -112,18 +115,18 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 			return nil
 		}
 		days := fold.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
-		complete.Unchecked = payroll.Unchecked(a.settle(c, home, reliance{Settlement: days, patience: settlePatience}).Settled)
+		covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience, payouts: pays && bank.Exists(co.Settings)})
+		complete.Unchecked = payroll.Unchecked(covered.Settled)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
 	export, err := feed.Begin(c.ctx, source, a.deps.Homes.AtHome, q.ExportQuery, complete)
-	if err != nil {
-		return nil, err
+	if err == nil && pays {
+		export.Pay, err = a.payRun(c, &co, store.RunQuery{From: q.From, To: q.To})
 	}
-	export.Payouts = payoutExports{c}
-	return export, nil
+	return export, err
 }
 
 // stream writes the rows of an export. After an error it aborts the connection, because the status has already been sent

@@ -161,7 +161,10 @@ func (r *costReader) price(c *call, list []board.Person) error {
 		workers = make([]*wages.Worker, len(list))
 		for i := range list {
 			id := list[i].Employee
-			workers[i] = &wages.Worker{Person: &list[i], Payouts: r.run.Bank[id], Rates: rates[id], Timeline: r.timelineOf(&plans.Members[i])}
+			workers[i] = &wages.Worker{Person: &list[i], Rates: rates[id], Timeline: r.timelineOf(&plans.Members[i])}
+			if workers[i].List, err = r.run.List(&list[i]); err != nil {
+				return err
+			}
 		}
 		return nil
 	})

@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -26,26 +27,13 @@ func (d *decision) checkKeepsBank(s *attendance.Settings, later []attendance.Set
 		"to stop banking, keep its months and leave out the kinds of day")
 }
 
-// NeedsPaidOut is the error with which Decide asks for Facts.PaidOutUntil.
-type NeedsPaidOut struct{}
-
-func (*NeedsPaidOut) Error() string { return "the payouts of banked overtime are not loaded" }
-
-// checkPaidOut refuses another bank or other tiers for work whose banked hours a closed run has paid out. That payout is final,
-// so the new rule would pay the same hours again, or would miss them.
-func (d *decision) checkPaidOut() error {
-	from, changed := d.firstRerating()
-	if !changed || from >= d.today || !bank.Exists(d.stored.versions()) {
+// checkRerating withholds other rules for past overtime until the deployment's version has risen, because nodes of the previous
+// release do not keep settled hours from being paid again.
+func (d *decision) checkRerating() error {
+	if from, changed := d.firstRerating(); !changed || from >= d.today || !bank.Exists(d.stored.versions()) {
 		return nil
 	}
-	if d.stored.PaidOutUntil == nil {
-		return &NeedsPaidOut{}
-	}
-	if until := *d.stored.PaidOutUntil; from <= until {
-		return refuse(punch.Conflict, "effective_from", "a closed run has paid out overtime that was banked on %s, so other rules for "+
-			"overtime must begin on %s or later; correct earlier hours with entries in people's accounts", until, until+1)
-	}
-	return nil
+	return d.stored.Deployed.Check(upgrade.PayLists)
 }
 
 // firstRerating returns the first date from which the plan changes the bank or the tiers of the company, a site or a pattern.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -21,10 +22,10 @@ func bankingSettings(from attendance.Date, ratio float64) attendance.Settings {
 
 // rebuildByCommand imports a version of the settings into a company that has banked overtime for 100 days, and returns the
 // refusal, if there is one.
-func rebuildByCommand(s attendance.Settings, paidOutUntil attendance.Date) error {
+func rebuildByCommand(s attendance.Settings, deployed upgrade.Version) error {
 	f := shop()
 	f.Settings[today-100] = bankingSettings(today-100, 1)
-	f.PaidOutUntil = &paidOutUntil
+	f.Deployed = deployed
 
 	request := &Request{By: operator.By, Today: today, Rebuild: true}
 	plan, err := Decide(request, f, Settings{s})
@@ -42,18 +43,21 @@ func wantConflictAt(t *testing.T, err error, field string) {
 	}
 }
 
-func TestACommandCannotRerateOvertimeThatIsPaidOut(t *testing.T) {
-	paidOutUntil := today - 50
-	wantConflictAt(t, rebuildByCommand(bankingSettings(paidOutUntil, 2), paidOutUntil), "effective_from")
-	if err := rebuildByCommand(bankingSettings(paidOutUntil+1, 2), paidOutUntil); err != nil {
-		t.Errorf("another ratio from the day after the last hours that were paid out: %v", err)
+func TestPastOvertimeIsReratedOnlyOnceTheVersionHasRisen(t *testing.T) {
+	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Previous); punch.CodeOf(err) != punch.Upgrading {
+		t.Errorf("beside the previous release: got %v, want the code upgrading", err)
+	}
+	if err := rebuildByCommand(bankingSettings(today, 2), upgrade.Previous); err != nil {
+		t.Errorf("another ratio from today: %v", err)
+	}
+	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Newest); err != nil {
+		t.Errorf("after the version has risen: %v", err)
 	}
 }
 
 func TestACommandCannotRemoveTheLastBank(t *testing.T) {
-	const nothingPaidOut = -1
-	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0), nothingPaidOut), "pay.overtime_bank")
-	if err := rebuildByCommand(bankingSettings(today, 0), nothingPaidOut); err != nil {
+	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0), upgrade.Newest), "pay.overtime_bank")
+	if err := rebuildByCommand(bankingSettings(today, 0), upgrade.Newest); err != nil {
 		t.Errorf("a later version without a bank: %v", err)
 	}
 }

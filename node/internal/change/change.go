@@ -204,7 +204,7 @@ func (d *decision) run(c Change) (err error) {
 		return err
 	}
 	d.derive()
-	if err := d.checkPaidOut(); err != nil {
+	if err := d.checkRerating(); err != nil {
 		return err
 	}
 

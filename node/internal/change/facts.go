@@ -108,6 +108,7 @@ type Facts struct {
 
 	// The company and its rules.
 
+	Deployed   upgrade.Version
 	Defaults   attendance.Settings // apply while the company has stored no Settings
 	Upgrades   upgrade.Record      // loaded with the settings
 	Profile    settings.Profile
@@ -138,9 +139,6 @@ type Facts struct {
 	Balance     *Balance // loaded only in response to a NeedsBalance
 	LeaveLoaded bool     // set in response to a NeedsLeave
 	RotaLoaded  bool     // set in response to a NeedsRota
-	// PaidOutUntil is the latest work date whose banked overtime a closed run has paid out, or -1. It is loaded only in response
-	// to a NeedsPaidOut.
-	PaidOutUntil *attendance.Date
 
 	// Corrections and pay periods.
 

@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
@@ -28,8 +28,6 @@ type Period struct {
 	At      time.Time
 	// AcceptIncomplete closes the period even if punches may still be outstanding.
 	AcceptIncomplete bool
-	// BankPayouts are what the period pays out of banked overtime, by employee. The store fills them in for a closing.
-	BankPayouts map[string][]bank.Payout
 }
 
 // PeriodResult is the period after a Period change, with what the change has found out about it.
@@ -38,7 +36,8 @@ type PeriodResult struct {
 	Completeness timesheet.Completeness
 	Document     string // stored with the period
 	Reopened     bool
-	BankPayouts  map[string][]bank.Payout // the record that a closing stores
+	// Closes says that this change closes the period, so that the store must freeze what it pays.
+	Closes bool
 	// QueueWasEmpty says that before this change, no fold was queued that could alter the period's days.
 	QueueWasEmpty bool
 }
@@ -74,7 +73,7 @@ func (p Period) decide(d *decision) error {
 	}
 	p.ChangedAt = d.stored.Now
 	result.Period = p.Period
-	result.BankPayouts = p.BankPayouts
+	result.Closes = p.Closed
 	d.next.Periods[p.Name] = p.Period
 	return nil
 }
@@ -128,4 +127,17 @@ func (d *decision) periodChanged(name string, old, next *payperiod.Period) {
 		d.plan.Period.Reopened = true
 		d.refold("", next.From, next.To)
 	}
+}
+
+// AddPayLists puts the lists that a closing has frozen into the feed, directly before the period, which counts them.
+func (p *Plan) AddPayLists(records map[string]*payable.Record) {
+	var feed []FeedChange
+	for _, employee := range slices.Sorted(maps.Keys(records)) {
+		feed = append(feed, FeedChange{Kind: fold.ChangePay, Employee: employee, WorkDate: p.Period.To, Document: records[employee]})
+	}
+	closing := struct {
+		payperiod.Period
+		Lists int `json:"pay_lists"`
+	}{p.Period.Period, len(records)}
+	p.Feed = append(feed, FeedChange{Kind: fold.ChangePeriod, Document: closing})
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -92,7 +94,7 @@ var Exports = map[string][]string{
 		totalColumns, laterTotalColumns, holidayColumns),
 	"totals": slices.Concat([]string{"employee", "days", "not_known_yet_days", "provisional_days", "complete_until"},
 		totalColumns, []string{"adjustments", "adjusted_worked_seconds"}, laterTotalColumns,
-		[]string{"flexitime_balance_seconds", "flexitime_uncounted_days"}, holidayColumns),
+		[]string{"flexitime_balance_seconds", "flexitime_uncounted_days"}, holidayColumns, []string{"banked_rounded_seconds", "payable"}),
 }
 
 var holidayColumns = []string{"holiday_seconds", "holiday_worked_seconds"}
@@ -116,11 +118,11 @@ const exportPage = 1000
 type Export struct {
 	ExportQuery
 	Complete Completeness
-	// Payouts adds payouts to an export of totals. With nil, it has none.
-	Payouts PayoutReader
-	mark    string
-	store   ExportStore
-	atHome  AtHome
+	// Pay is what an export of totals pays beside days and adjustments.
+	Pay    payable.Run
+	mark   string
+	store  ExportStore
+	atHome AtHome
 }
 
 // Begin prepares an export and reads what its ETag is made of. It writes nothing.
@@ -141,10 +143,10 @@ func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery,
 	return e, err
 }
 
-// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 7 when
+// ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 8 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "7 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
+	sum := sha256.Sum256(fmt.Appendf(nil, "8 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
 		e.Company, e.What, e.Format, e.From, e.To, e.mark,
 		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending, e.Complete.Unchecked))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`
@@ -261,51 +263,64 @@ func (e *Export) days(ctx context.Context, w *rowWriter, flush func() error) err
 
 // totals adds up the days and adjustments of one employee after the other.
 func (e *Export) totals(ctx context.Context, w *rowWriter, flush func() error) error {
-	payouts, err := e.payouts()
-	if err != nil {
-		return err
-	}
 	var total wireTotal
-	var sum summary.Summary
+	var days, adjustments summary.Summary
+	unseen := make(map[string]bool)
+	for _, employee := range e.Pay.Payees() {
+		unseen[employee] = true
+	}
 	done := func() error {
 		if total.Employee == "" {
 			return nil
 		}
-		total.Period = sum.Period
+		delete(unseen, total.Employee)
+		beside := e.Pay.People[total.Employee]
+		total.Payable = beside.Lines(&days, &adjustments)
+		total.Payouts = beside.Payouts
+		total.BankPayouts = beside.Bank
+		days.Add(adjustments)
+		total.Period = days.Period
 		total.CompleteUntil = e.Complete.Dates[e.To]
-		total.wirePayouts = payouts[total.Employee]
-		delete(payouts, total.Employee)
 		return w.total(&total)
 	}
-	err = e.eachDay(ctx, true, func(row *DayRow, d *document) (err error) {
+	begin := func(employee string) error {
+		err := done()
+		total = wireTotal{Employee: employee}
+		days = summary.Summary{}
+		adjustments = summary.Summary{}
+		return err
+	}
+	err := e.eachDay(ctx, true, func(row *DayRow, d *document) (err error) {
 		if row.Employee != total.Employee {
-			err = done()
-			total = wireTotal{Employee: row.Employee}
-			sum = summary.Summary{}
+			err = begin(row.Employee)
 			if b := d.balance; b != nil {
 				total.Flexitime = b.Seconds
 				total.FlexitimeUncounted = &b.Uncounted
 			}
 		}
 		if row.Adjustment == 0 {
-			sum.Add(summary.OfDay(&d.Day))
+			days.Add(summary.OfDay(&d.Day))
 			return err
 		}
 		total.Adjustments++
 		total.AdjustedWorked += d.Totals.Worked
-		sum.Add(summary.OfPay(attendance.Period{
+		adjustments.Add(summary.OfPay(attendance.Period{
 			Totals: d.Totals.Upgraded(d.Adjusted.Inputs.FoldVersion), WorkedRounded: d.WorkedRounded,
 			Premiums: d.Premiums, AbsenceTotals: d.AbsenceTotals, OvertimeRates: d.OvertimeRates, Shares: d.Shares, Banking: d.Banked,
 		}))
 		return err
 	}, func() error { return w.flush(flush) })
-	if err == nil {
-		err = done()
+	// People who are paid without having a day in the export, such as leavers, come last.
+	delete(unseen, total.Employee)
+	for _, employee := range slices.Sorted(maps.Keys(unseen)) {
+		if err == nil {
+			err = begin(employee)
+		}
 	}
-	if err == nil {
-		err = e.onlyPayouts(w, payouts)
+	if err != nil {
+		return err
 	}
-	return err
+	return done()
 }
 
 // rowWriter writes rows as CSV or as JSON lines.

@@ -7,6 +7,9 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -86,7 +89,9 @@ type wireTotal struct {
 	Flexitime          *int64 `json:"flexitime_balance_seconds,omitzero"`
 	FlexitimeUncounted *int   `json:"flexitime_uncounted_days,omitzero"`
 
-	wirePayouts
+	Payouts     []ledger.Entry `json:"payouts,omitempty"`
+	BankPayouts []bank.Payout  `json:"bank_payouts,omitempty"`
+	Payable     payable.Lines  `json:"payable,omitempty"`
 }
 
 func (w *rowWriter) total(p *wireTotal) error {
@@ -97,7 +102,17 @@ func (w *rowWriter) total(p *wireTotal) error {
 	cells = append(cells, totalCells(p.Totals, p.WorkedRounded, p.Premiums)...)
 	cells = append(cells, strconv.Itoa(p.Adjustments), strconv.FormatInt(p.AdjustedWorked, 10))
 	cells = append(cells, laterTotalCells(p.Totals, p.AbsenceTotals, p.OvertimeRates)...)
-	return w.cells(append(cells, optionalCell(p.Flexitime), optionalCell(p.FlexitimeUncounted), optionalCell(&p.Holiday), optionalCell(&p.HolidayWorked)))
+	cells = append(cells, optionalCell(p.Flexitime), optionalCell(p.FlexitimeUncounted), optionalCell(&p.Holiday), optionalCell(&p.HolidayWorked))
+	return w.cells(append(cells, optionalCell(&p.BankedRounded), payableCell(p.Payable)))
+}
+
+// payableCell has the form regular_hours=28800;payout_days:leave=1.5.
+func payableCell(lines payable.Lines) string {
+	var list []string
+	for _, l := range lines.Sums() {
+		list = append(list, l.Amount+"="+strconv.FormatFloat(float64(l.Seconds)+l.Days, 'f', -1, 64))
+	}
+	return strings.Join(list, ";")
 }
 
 func optionalCell[T int | int64](n *T) string {

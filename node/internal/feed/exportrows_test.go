@@ -43,6 +43,10 @@ func TestExportsEndWithRoundedOvertimeAndAbsences(t *testing.T) {
 		lines := strings.Split(mustExport(t, storedDays{rows: c.rows}, what, "csv"), "\r\n")
 		for i, want := range c.ends {
 			want += []string{",holiday_seconds,holiday_worked_seconds", ",0,0"}[min(i, 1)]
+			if what == "totals" {
+				want += []string{",banked_rounded_seconds,payable", ",0,absence_hours:leave=-14400;absence_hours:sick=43200;overtime_hours:1.5=-15;" +
+					"overtime_hours:2=45;overtime_hours:other=303;regular_hours=-333", ",0,"}[i]
+			}
 			if !strings.HasSuffix(lines[i], want) {
 				t.Errorf("line %d of %s is %s, want it to end with %s", i+1, what, lines[i], want)
 			}

@@ -4,10 +4,13 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
@@ -104,8 +107,23 @@ func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time
 			out.touch(key, Touched{again, day.Inputs.FoldVersion, day.Inputs})
 		}
 	default:
+		if strings.Contains(stored.Document, bank.Marker) {
+			// A document that cannot be read has no banked hours to settle, and is replaced all the same.
+			before, _ := decodeDay(stored.Document)
+			out.noteWithdrawal(key, &before, day)
+		}
 		out.Days = append(out.Days, NewDay{Day: *day, Document: document, Revision: stored.Revision + 1, FoldAgain: again})
 	}
+}
+
+func (o *Outcome) noteWithdrawal(key DayKey, before, after *attendance.Day) {
+	if !bank.Withdraws(before.Banked, after.Banked) {
+		return
+	}
+	if o.Withdrawn == nil {
+		o.Withdrawn = make(map[DayKey]summary.Summary)
+	}
+	o.Withdrawn[key] = summary.OfDay(before)
 }
 
 func (o *Outcome) touch(key DayKey, t Touched) {

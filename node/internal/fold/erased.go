@@ -48,11 +48,14 @@ func totalsOf(d *attendance.Day, employee string) attendance.Day {
 	}
 }
 
+// ErasedKind replaces all kinds of absence of an erased employee.
+const ErasedKind = "erased"
+
 // withoutKinds keeps the hours of absences but not their kinds, because sickness is health data.
 func withoutKinds(list []attendance.AbsenceTotal) []attendance.AbsenceTotal {
 	list = slices.Clone(list)
 	for i := range list {
-		list[i].Kind = "erased"
+		list[i].Kind = ErasedKind
 	}
 	return attendance.AddAbsences(nil, list)
 }

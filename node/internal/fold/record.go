@@ -109,6 +109,8 @@ const (
 	ChangeCorrection ChangeKind = "correction"
 	ChangeDecision   ChangeKind = "decision"
 	ChangePeriod     ChangeKind = "period"
+	// ChangePay is a person's list of a run that is being closed. Its date is the run's last.
+	ChangePay ChangeKind = "pay"
 	// ChangeErasure says that an employee is erased, and ChangeRetention that all changes up to this one are gone.
 	ChangeErasure   ChangeKind = "erasure"
 	ChangeRetention ChangeKind = "retention"

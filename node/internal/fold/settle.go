@@ -29,6 +29,8 @@ type Settlement struct {
 	Refold bool
 	// Balances also settles the earlier dates that the flexitime balances of the employees include.
 	Balances bool
+	// Since, unless it is zero, also settles the open dates from this date until From, on which payouts of banked overtime depend.
+	Since attendance.Date
 }
 
 // SettleStore is a Store whose reads see the latest committed data, and not data that is a few seconds old.
@@ -84,6 +86,11 @@ func (s *settling) inputDates() (from, to attendance.Date) {
 }
 
 func (s *settling) run(ctx context.Context) error {
+	if s.Since != 0 {
+		if err := s.settleBefore(ctx, s.Since, func(Span) []string { return s.Only }); err != nil {
+			return err
+		}
+	}
 	if s.To = min(s.To, attendance.DateOf(s.clock().UTC())+ahead); s.From > s.To && !s.Balances {
 		return nil
 	}

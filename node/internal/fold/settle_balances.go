@@ -17,9 +17,8 @@ func (s Settlement) Run(ctx context.Context, store SettleStore) error {
 	return (&settling{Settlement: s, store: store, clock: time.Now, step: step, reached: func(string) {}}).run(ctx)
 }
 
-// settleBalances settles the dates before From that the employees' flexitime balances include. It skips closed periods,
-// because closing a period folds all of its days. The exception is the latest closed period, which late punches are still
-// likely to adjust. With nil for employees, it settles everyone's balance.
+// settleBalances settles the dates before From that the employees' flexitime balances include. With nil for employees, it
+// settles everyone's balance.
 func (s *settling) settleBalances(ctx context.Context, employees []string) error {
 	if !s.Balances {
 		return nil
@@ -29,30 +28,42 @@ func (s *settling) settleBalances(ctx context.Context, employees []string) error
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
-	periods, err := s.store.Periods(ctx, s.Home, s.Company)
-	if err != nil {
-		return err
-	}
 	first := s.From
 	for i := range accounts {
 		first = min(first, accounts[i].From)
 	}
-	spans := openSpans(first, q.Date, periods)
-	if last := len(spans) - 1; last >= 0 && spans[last].To == q.Date {
+	return s.settleBefore(ctx, first, func(span Span) []string {
+		begun := []string{}
+		for i := range accounts {
+			if accounts[i].From <= span.To {
+				begun = append(begun, accounts[i].Employee)
+			}
+		}
+		return begun
+	})
+}
+
+// settleBefore settles the dates from first until before From, for the employees whom only returns for each span of them. It skips
+// closed periods, because closing a period folds all of its days. The exception is the latest closed period, which late punches are
+// still likely to adjust.
+func (s *settling) settleBefore(ctx context.Context, first attendance.Date, only func(Span) []string) error {
+	periods, err := s.store.Periods(ctx, s.Home, s.Company)
+	if err != nil {
+		return err
+	}
+	spans := openSpans(first, s.From-1, periods)
+	if last := len(spans) - 1; last >= 0 && spans[last].To == s.From-1 {
 		spans[last].From = max(first, PaidFrom(spans[last].From, periods))
 	}
 	for _, span := range spans {
 		earlier := *s
 		earlier.From = span.From
 		earlier.To = span.To
+		earlier.Only = only(span)
 		earlier.Balances = false
+		earlier.Refold = false
+		earlier.Since = 0
 		earlier.reached = func(string) {}
-		earlier.Only = []string{}
-		for i := range accounts {
-			if accounts[i].From <= span.To {
-				earlier.Only = append(earlier.Only, accounts[i].Employee)
-			}
-		}
 		if err := earlier.run(ctx); err != nil {
 			return err
 		}

@@ -171,7 +171,7 @@ func (f *Folder) unpark(s *Settlement) *settleRun {
 	})
 	for i, r := range f.parked {
 		if r.Home == s.Home && r.Company == s.Company && r.From == s.From && r.To == s.To && r.Refold == s.Refold &&
-			r.Balances == s.Balances && r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {
+			r.Balances == s.Balances && r.Since == s.Since && r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {
 			f.parked = slices.Delete(f.parked, i, i+1)
 			return r
 		}

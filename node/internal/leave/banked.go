@@ -19,6 +19,16 @@ func (a *Account) BankFrom() attendance.Date {
 	return from
 }
 
+// BankedUses returns all time off for overtime that is booked on the account's dates.
+func (a *Account) BankedUses() (list []bank.Use) {
+	for _, u := range a.uses() {
+		if u.kind == attendance.BankedOvertime {
+			list = append(list, bank.Use{Date: u.date, Seconds: u.seconds})
+		}
+	}
+	return list
+}
+
 // Banked sets the person's time off against her banked overtime, whose days must end with today. The account must cover
 // InLieuReach. A request is checked by going through the bank with it and without it, because hours may expire before its dates.
 func (a *Account) Banked(hours *bank.Account) *InLieu {

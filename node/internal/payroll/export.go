@@ -8,8 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
@@ -40,10 +39,8 @@ type Export struct {
 	Periods []payperiod.Period
 	// People reads the page of people after an employee id, and reports whether more follow.
 	People func(after string, limit int) ([]board.Person, bool, error)
-	// Payouts are those whose dates lie in the period.
-	Payouts Payouts
-	// Bank has the period's payouts of banked overtime, by employee. It is nil if the company has no bank.
-	Bank map[string][]bank.Payout
+	// Pay has what the period pays beside days and adjustments.
+	Pay payable.Run
 	// Person reads a page that has only this employee, even if they were not employed in the period.
 	Person func(employee string) ([]board.Person, error)
 	// Read is like People for other dates. Only the amount hoursOver40 needs it.
@@ -52,16 +49,12 @@ type Export struct {
 	overForty *overForty // nil unless the layout has that amount
 }
 
+// List returns what the export pays a person.
+func (r *Export) List(p *board.Person) (*payable.List, error) { return r.Pay.List(p, r.From, r.To) }
+
 // Closed reports whether all these dates lie in closed periods, whose hours no fold changes.
 func (r *Export) Closed(from, to attendance.Date) bool {
-	for from <= to {
-		i := slices.IndexFunc(r.Periods, func(p payperiod.Period) bool { return p.Closed && p.From <= from && from <= p.To })
-		if i < 0 {
-			return false
-		}
-		from = r.Periods[i].To + 1
-	}
-	return true
+	return payperiod.AllClosed(r.Periods, from, to)
 }
 
 // ClosedAt returns the latest time at which a period that overlaps the export was closed, or zero if none is closed.
@@ -113,9 +106,8 @@ func (f finding) sameImport(other finding) bool {
 	return !f.arrived.IsZero() && f.arrived.Sub(other.arrived).Abs() < time.Hour
 }
 
-// read adds up the hours of every person of the group into a spool. It also calls visit for each person, with the adjustments that this
-// run pays.
-func (r *Export) read(visit func(*board.Person, []fold.Adjustment) error) (*spool, error) {
+// read adds up the hours of every person of the group into a spool. It also calls visit for each person, with her list.
+func (r *Export) read(visit func(*board.Person, *payable.List) error) (*spool, error) {
 	s := newSpool()
 	for page, err := range r.payees {
 		if err != nil {
@@ -125,9 +117,9 @@ func (r *Export) read(visit func(*board.Person, []fold.Adjustment) error) (*spoo
 			if !r.Group.Has(&page[i]) {
 				continue
 			}
-			p, paid, err := r.addUp(&page[i])
+			p, list, err := r.addUp(&page[i])
 			if err == nil {
-				err = visit(&page[i], paid)
+				err = visit(&page[i], list)
 			}
 			if err == nil {
 				err = s.add(&p)
@@ -160,33 +152,25 @@ func (r *Export) pages(yield func([]board.Person, error) bool) {
 	yield(page, err)
 }
 
-func (r *Export) addUp(stored *board.Person) (p person, paid []fold.Adjustment, err error) {
+func (r *Export) addUp(stored *board.Person) (p person, list *payable.List, err error) {
+	if list, err = r.List(stored); err != nil {
+		return p, nil, err
+	}
 	p = person{Employee: stored.Employee, Name: stored.Name, Team: stored.Team, OpenDays: r.OpenDays(stored)}
-	sum := timesheet.Sum{From: r.From, To: r.To}
 	for i := range stored.Days {
 		d := &stored.Days[i].Day
-		sum.AddDay(d)
 		p.Exceptions = appendFindings(p.Exceptions, d, stored.Team)
 		p.Attendance.Add(timesheet.FiguresOf(d))
 	}
-	for _, row := range stored.Adjustments {
-		a, isPaid, err := sum.AddAdjustment(row)
-		switch {
-		case err != nil:
-			return p, nil, err
-		case isPaid:
-			paid = append(paid, a)
-		default:
-			p.Exceptions = append(p.Exceptions, finding{Date: a.WorkDate, Label: "paid_later", Seconds: a.WorkedRounded})
-		}
+	for i := range list.Later {
+		p.Exceptions = append(p.Exceptions, finding{Date: list.Later[i].WorkDate, Label: "paid_later", Seconds: list.Later[i].WorkedRounded})
 	}
-	p.Hours = hours{Period: sum.Paid().Period, Adjusted: sum.Adjustments.WorkedRounded, Payouts: r.Payouts[stored.Employee]}
-	p.Hours.Bank = r.Bank[stored.Employee]
-	p.Attendance.AddPayouts(p.Hours.Bank)
+	p.Hours = hours{Lines: list.Lines, Period: list.Hours().Period, Adjusted: list.Sum.Adjustments.WorkedRounded}
+	p.Attendance.AddPayouts(list.Bank)
 	if r.overForty != nil {
-		p.Hours.OverForty, err = r.overForty.of(stored, paid)
+		p.Hours.OverForty, err = r.overForty.of(stored, list.Adjustments)
 	}
-	return p, paid, err
+	return p, list, err
 }
 
 func appendFindings(list []finding, d *attendance.Day, team string) []finding {

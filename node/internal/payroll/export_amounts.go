@@ -10,10 +10,17 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 )
 
 // adjustedHours is the part of the worked hours that comes from adjustments. Package summary names the amounts of days.
 const adjustedHours = "adjusted_hours"
+
+// Banked overtime that is paid out is added to the columns of overtime, so that a layout which was saved before the company had
+// a bank pays it. bankPaidOut says how much of those columns it is.
+const bankPaidOut = "banked_paid_out_hours"
+
+var bankAmounts = []string{summary.BankedHours, summary.TimeOffEarned, bankPaidOut}
 
 // amountOrder is the order of columns. The parts of an amount follow it.
 var amountOrder = []string{
@@ -27,30 +34,44 @@ var onlyInParts = []string{summary.AbsenceDays, summary.UnpaidHours, summary.Pre
 // laterAmounts come last in a row, so that the columns of earlier releases keep their places.
 var laterAmounts = []string{summary.HolidayHours, summary.HolidayWorked}
 
-// hours is what a run pays one person. It keeps only the pay of their summary, because the spool encodes it for everybody.
+// hours is what a run pays one person, with the figures that stand beside that in an export. It keeps no more of her list, because
+// the spool encodes it for everybody.
 type hours struct {
+	Lines payable.Lines
 	attendance.Period
-	Adjusted  int64            // the part of WorkedRounded that comes from adjustments
-	Payouts   map[string]int64 // by amount
-	Bank      []bank.Payout
+	Adjusted  int64 // the part of WorkedRounded that comes from adjustments
 	OverForty int64 // only if a layout asks for it
 }
 
-// amounts returns every amount by its field name, in multiples of 1/summary.Unit.
+// amounts returns every amount by its field name, in multiples of 1/summary.Unit. Whatever is payable comes from the lines.
 func (h *hours) amounts() map[string]int64 {
 	sum := summary.OfPay(h.Period)
 	all := sum.Amounts()
+	maps.DeleteFunc(all, func(field string, _ int64) bool { return payable.Is(field) || isTotal(field) })
+	for i := range h.Lines {
+		addLine(all, &h.Lines[i])
+	}
 	all[adjustedHours] = h.Adjusted
 	if h.OverForty != 0 {
 		all[hoursOver40] = h.OverForty
 	}
-	maps.Copy(all, h.Payouts)
-	for i := range h.Bank {
-		for field, n := range amountsOfPayout(&h.Bank[i]) {
-			all[field] += n
-		}
-	}
 	return all
+}
+
+// isTotal reports whether a field adds up the payable amounts that begin with its name.
+func isTotal(field string) bool {
+	return field == summary.OvertimeHours || field == summary.AbsenceHours
+}
+
+// addLine adds a line to its own amount, and to the sums that it is part of.
+func addLine(amounts map[string]int64, l *payable.Line) {
+	amounts[l.Amount] += l.Units()
+	if isTotal(l.Group()) {
+		amounts[l.Group()] += l.Units()
+	}
+	if l.Source == payable.Bank {
+		amounts[bankPaidOut] += l.Units()
+	}
 }
 
 func isAmount(field string) bool {

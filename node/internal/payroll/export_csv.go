@@ -11,7 +11,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
@@ -36,7 +36,7 @@ func (r *Export) CSV(l *Layout) (_ *CSV, err error) {
 			return nil, err
 		}
 	}
-	s, err := r.read(func(*board.Person, []fold.Adjustment) error { return nil })
+	s, err := r.read(func(*board.Person, *payable.List) error { return nil })
 	if err != nil {
 		return nil, err
 	}

@@ -124,6 +124,7 @@ var labels = map[string][5]string{
 	"yes":     {"Yes", "Ja", "Sí", "نعم", "是"},
 	"no":      {"No", "Nein", "No", "لا", "否"},
 
+	"settled":       {"Already taken or paid out", "Bereits genommen oder ausgezahlt", "Ya disfrutado o pagado", "سبق أخذها أو صرفها", "已调休或已支付"},
 	"adjustment":    {"Adjustment", "Nachtrag", "Ajuste", "تسوية", "调整"},
 	"paid_later":    {"Changed after closing, paid in a later run", "Nach Abschluss geändert, wird nachgetragen", "Cambio tras el cierre, se ajusta después", "تغيّر بعد الإغلاق ويُسوّى لاحقًا", "封账后有更改，在后续周期结算"},
 	"corrected":     {"Corrected", "Korrigiert", "Corregido", "مصحَّح", "已更正"},

@@ -49,13 +49,15 @@ func (h *hours) parts(bySite, byJob bool) (list []part) {
 		}
 	}
 	for _, s := range h.Shares {
-		move(s.Site, s.Job, summary.AmountsOfShare(s))
+		move(s.Site, s.Job, map[string]int64{summary.WorkedHours: s.RoundedSeconds, summary.UnroundedHours: s.Seconds})
 	}
 	for _, b := range h.Banking {
 		move(b.Site, b.Job, summary.AmountsOfBanked(b))
 	}
-	for i := range h.Bank {
-		move(h.Bank[i].Of.Site, h.Bank[i].Of.Job, amountsOfPayout(&h.Bank[i]))
+	for i := range h.Lines {
+		amounts := make(map[string]int64)
+		addLine(amounts, &h.Lines[i])
+		move(h.Lines[i].Site, h.Lines[i].Job, amounts)
 	}
 	// Adjustments can cancel all that a site or a job had.
 	list = slices.DeleteFunc(list, func(p part) bool { return !p.hasAny(slices.Collect(maps.Keys(p.amounts))) })

@@ -2,34 +2,25 @@ package payroll
 
 import (
 	"maps"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-)
-
-// A payout is exported in the unit in which it was entered. Days are not converted to hours, because the length of a day
-// of leave follows the person's plan for the whole year, so the export of a closed run could change.
-const (
-	payoutDays      = "payout_days"
-	payoutHours     = "payout_hours"
-	flexitimePayout = "flexitime_payout_hours"
+	"github.com/punchclock/punchclock/node/internal/payable"
 )
 
 func isPayout(field string) bool {
 	group, kind, _ := strings.Cut(field, ":")
-	return field == flexitimePayout || (kind != "" && (group == payoutDays || group == payoutHours))
+	return field == payable.FlexitimePayout || (kind != "" && (group == payable.PayoutDays || group == payable.PayoutHours))
 }
 
 // PayoutAmounts lists the amounts for payouts of flexitime and of these kinds of leave.
 func PayoutAmounts(kinds []string) []string {
-	s := amountSet{flexitimePayout: true}
+	s := amountSet{payable.FlexitimePayout: true}
 	for _, kind := range slices.Concat(standardKinds, kinds) {
-		s[payoutDays+":"+kind] = true
-		s[payoutHours+":"+kind] = true
+		s[payable.PayoutDays+":"+kind] = true
+		s[payable.PayoutHours+":"+kind] = true
 	}
 	return s.payouts()
 }
@@ -52,33 +43,11 @@ func (s amountSet) lastColumns() []string {
 	return columns
 }
 
-// Payouts holds the sums of a run's payouts by employee and amount, in multiples of 1/unit.
-type Payouts map[string]map[string]int64
-
-// Add counts a payout.
-func (all Payouts) Add(e *ledger.Listed) {
-	field := flexitimePayout
-	number := e.Hours
-	if e.Days != nil {
-		field = payoutDays + ":" + e.Kind
-		number = e.Days
-	} else if e.Kind != "" {
-		field = payoutHours + ":" + e.Kind
-	}
-	if number == nil {
-		return
-	}
-	if all[e.Employee] == nil {
-		all[e.Employee] = map[string]int64{}
-	}
-	all[e.Employee][field] += int64(math.Round(*number * summary.Unit))
-}
-
 // payees is an iterator over the pages of people, followed by everyone who has a payout but is on none of those pages.
 // That happens when a leaver's balance is paid in a run after their last day.
 func (r *Export) payees(yield func([]board.Person, error) bool) {
 	unseen := make(map[string]bool)
-	for _, employee := range slices.Concat(slices.Collect(maps.Keys(r.Payouts)), slices.Collect(maps.Keys(r.Bank))) {
+	for _, employee := range r.Pay.Payees() {
 		unseen[employee] = true
 	}
 	for page, err := range r.pages {

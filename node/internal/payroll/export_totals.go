@@ -5,8 +5,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/leave/bank"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 // Totals are the sums of an export's main columns, in seconds. Like those columns, they include adjustments.
@@ -38,32 +37,37 @@ type Rate struct {
 
 // Add counts the hours that an export pays a person.
 func (t *Totals) Add(r *Export, stored *board.Person) error {
-	sum := timesheet.Sum{From: r.From, To: r.To}
-	if err := sum.AddPerson(stored); err != nil {
+	list, err := r.List(stored)
+	if err != nil {
 		return err
 	}
-	paid := sum.Paid()
-	t.Regular += paid.Regular()
-	t.Banked += paid.BankedRounded
-	paidOut := bank.Pay(r.Bank[stored.Employee])
-	t.PaidOut += paidOut.Overtime()
-	paid.Add(paidOut)
-	t.Overtime += paid.Overtime()
-	t.Worked += paid.WorkedRounded
-	t.Absence += paid.PaidAbsence()
-	t.Holiday += paid.Holiday
-	t.Adjusted += sum.Adjustments.WorkedRounded
-	t.Standby += paid.Standby
-	for _, rate := range paid.OvertimeRates {
-		t.addRate(rate.Multiplier, rate.RoundedSeconds)
+	own := make(map[string]int64)
+	for i := range list.Lines {
+		l := &list.Lines[i]
+		addLine(own, l)
+		if multiplier := l.Multiplier(); multiplier != 0 {
+			t.addRate(multiplier, l.Seconds)
+		}
 	}
-	own := []int64{paid.WorkedRounded, paid.Overtime(), paid.PaidAbsence(), paid.Holiday, sum.Adjustments.WorkedRounded, paid.Standby}
-	if slices.ContainsFunc(own, func(seconds int64) bool { return seconds != 0 }) {
+	t.Regular += own[summary.RegularHours]
+	t.Overtime += own[summary.OvertimeHours]
+	t.PaidOut += own[bankPaidOut]
+	t.Absence += own[summary.AbsenceHours]
+	t.Holiday += own[summary.HolidayHours]
+	t.Standby += own[summary.StandbyHours]
+
+	hours := list.Hours()
+	adjusted := list.Sum.Adjustments.WorkedRounded
+	t.Worked += hours.WorkedRounded
+	t.Banked += hours.BankedRounded
+	t.Adjusted += adjusted
+	shown := []int64{hours.WorkedRounded, adjusted, own[summary.OvertimeHours], own[summary.AbsenceHours], own[summary.HolidayHours], own[summary.StandbyHours]}
+	if slices.ContainsFunc(shown, func(seconds int64) bool { return seconds != 0 }) {
 		t.People++
 	}
-	t.Unapproved += sum.Days.Unapproved
-	t.Unrequested += sum.Days.Unrequested
-	t.Waiting += paid.Waiting
+	t.Unapproved += list.Sum.Days.Unapproved
+	t.Unrequested += list.Sum.Days.Unrequested
+	t.Waiting += hours.Waiting
 	return nil
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -32,14 +32,6 @@ var excludableGroups = []string{summary.OvertimeHours, summary.AbsenceHours, sum
 func groupOf(amount string) string {
 	group, _, _ := strings.Cut(amount, ":")
 	return group
-}
-
-func isPayable(amount string) bool {
-	group, _, divided := strings.Cut(amount, ":")
-	if divided {
-		return slices.Contains(excludableGroups, group)
-	}
-	return slices.Contains([]string{summary.RegularHours, summary.HolidayHours, summary.StandbyHours, "flexitime_payout_hours"}, amount)
 }
 
 // Unanswered is a payable amount that a layout neither maps nor excludes.
@@ -133,7 +125,7 @@ func (l *Layout) unanswered(t *tally) (list []Unanswered) {
 	excluded := slices.Concat(l.Excludes, l.sent, l.templateExcludes())
 	for _, amount := range slices.Compact(amounts) {
 		isExcluded := slices.Contains(excluded, amount) || slices.Contains(excluded, groupOf(amount))
-		if isPayable(amount) && !isExcluded && !l.maps(amount, t) {
+		if payable.Is(amount) && !isExcluded && !l.maps(amount, t) {
 			list = append(list, Unanswered{amount, float64(hundredths(t.sums[amount])) / 100})
 		}
 	}
@@ -232,7 +224,7 @@ func checkExclusions(member string, names []string) error {
 		if err := usertext.CheckLine(member, name, maxExclusion); err != nil {
 			return err
 		}
-		if !slices.Contains(excludableGroups, name) && (!isPayable(name) || !isAmount(name)) {
+		if !slices.Contains(excludableGroups, name) && (!payable.Is(name) || !isAmount(name)) {
 			return punch.InvalidField(member, "%.80q is neither a payable amount, such as absence_hours:sick, nor one of the groups %s",
 				name, strings.Join(excludableGroups, ", "))
 		}
@@ -263,7 +255,7 @@ type Questions struct {
 
 // Questions reads the export once, and returns the layouts that have unanswered amounts in it, in the order of their ids.
 func (r *Export) Questions(all Layouts) (list []Question, _ error) {
-	s, err := r.read(func(*board.Person, []fold.Adjustment) error { return nil })
+	s, err := r.read(func(*board.Person, *payable.List) error { return nil })
 	if err != nil {
 		return nil, err
 	}

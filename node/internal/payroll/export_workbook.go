@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
@@ -35,7 +35,7 @@ func (r *Export) Workbook(out io.Writer, lang string) error {
 	if !w.directory.empty() {
 		columns = append(columns, "site_name", "job_name")
 	}
-	if r.Bank != nil {
+	if r.Pay.HasBank {
 		columns = append(columns, summary.BankedHours)
 	}
 	w.begin("days", personFields, columns)
@@ -90,18 +90,22 @@ func amountOrBlank(n int64) xlsx.Cell {
 	return amountCell(n)
 }
 
-// days writes a person's adjustments, days and payouts of banked overtime, which add up to their row in the summary. Days off are left out.
-func (w *workbook) days(p *board.Person, paid []fold.Adjustment) error {
-	for i := range paid {
-		w.day(p, &paid[i].Day, timesheet.OfAdjustment(&paid[i]), w.label("adjustment"))
+// days writes a person's adjustments, days, settled hours and payouts of banked overtime, which add up to their row in the summary.
+// Days off are left out.
+func (w *workbook) days(p *board.Person, list *payable.List) error {
+	for i := range list.Adjustments {
+		w.day(p, &list.Adjustments[i].Day, timesheet.OfAdjustment(&list.Adjustments[i]), w.label("adjustment"))
 	}
 	for i := range p.Days {
 		if d := &p.Days[i].Day; d.Totals != (attendance.Totals{}) || len(d.Sessions)+len(d.Marks)+len(d.Absences)+len(d.Holiday) > 0 {
 			w.day(p, d, summary.Of(*d))
 		}
 	}
-	for i := range w.run.Bank[p.Employee] {
-		payout := &w.run.Bank[p.Employee][i]
+	for i := range list.Offsets {
+		w.day(p, &attendance.Day{Date: list.Offsets[i].WorkDate}, list.Offsets[i].Pay(), w.label("settled"))
+	}
+	for i := range list.Bank {
+		payout := &list.Bank[i]
 		cells := []xlsx.Cell{xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(payout.Date.Time()), {}, {}, {}, {}}
 		w.Row(append(cells, amountCell(payout.Seconds), xlsx.Cell{}, xlsx.Cell{}, xlsx.Text(w.label(bankPaidOut)+": "+payout.Of.Date.String()))...)
 	}
@@ -130,7 +134,7 @@ func (w *workbook) day(p *board.Person, d *attendance.Day, h summary.Summary, no
 		sites, jobs := w.directory.names(h.Shares)
 		cells = append(cells, xlsx.Text(sites), xlsx.Text(jobs))
 	}
-	if w.run.Bank != nil {
+	if w.run.Pay.HasBank {
 		cells = append(cells, amountOrBlank(h.BankedRounded))
 	}
 	w.Row(cells...)

@@ -68,14 +68,18 @@ type Period struct {
 	LastDay  string `json:"last_day,omitempty"`
 }
 
-// LastDays returns the last day of each period of employment, and attendance.MaxDate for one without an end.
-func (p *Person) LastDays(z Zones) (days []attendance.Date) {
-	for _, e := range p.Periods {
+// LastDays returns the last day of each period of employment, and attendance.MaxDate for one without an end. From the date joinFrom
+// on, a period that the next one follows without a gap has no last day, because a renewed contract is not a leaving.
+func (p *Person) LastDays(z Zones, joinFrom attendance.Date) (days []attendance.Date) {
+	for i, e := range p.Periods {
 		last := attendance.MaxDate
 		if !e.To.IsZero() {
 			last = End.date(z.Local(e.To, End))
 		}
-		days = append(days, last)
+		renewed := i+1 < len(p.Periods) && Start.date(z.Local(p.Periods[i+1].From, Start)) <= last+1
+		if !renewed || last < joinFrom {
+			days = append(days, last)
+		}
 	}
 	return days
 }

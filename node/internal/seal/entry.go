@@ -51,6 +51,8 @@ type LogEntry struct {
 	SealedAt time.Time       `json:"sealed_at"`
 	By       string          `json:"by,omitempty"` // a hidden value: who closed or reopened the period
 	People   int             `json:"people,omitzero"`
+	// CoversPay says that each statement of the closing has what the run pays its person, and that everyone who is paid has one.
+	CoversPay bool `json:"covers_pay,omitzero"`
 	// Hidden holds the hash of each hidden value. The entry's other fields refer to a value by its index, as "#000" for the
 	// first.
 	Hidden    []tlog.Hash `json:"hidden,omitempty"`

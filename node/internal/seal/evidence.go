@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
@@ -28,9 +30,12 @@ type Evidence struct {
 	// under the person's own id.
 	Badges   map[Owned]string
 	KeptFrom attendance.Date // retention may have removed the records of earlier dates
-	// Only a check of the seals reads Paid, which is by employee, Periods and FirstClosed.
-	Paid    map[string]Paid
-	Periods []payperiod.Period
+	// Run is read for the statements of a closing that covers pay, and for a check.
+	Run payable.Run
+	// Only a check of the seals reads Paid, which is by employee, Adjusted, Periods and FirstClosed.
+	Adjusted []board.Person // with the adjustments that the period pays
+	Paid     map[string]Paid
+	Periods  []payperiod.Period
 	// FirstClosed has the earliest closing that the tree knows of each period, by the period's name.
 	FirstClosed map[string]time.Time
 }
@@ -60,7 +65,7 @@ const (
 	rulesForward = 21
 )
 
-// Statement fills in an entry whose period is set. It reports whether the person was employed or punched in the period.
+// Statement fills in an entry whose period is set. It reports whether the person was employed, punched or is paid in the period.
 func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, err error) {
 	s, punches := v.inputs(t, e.From, e.To)
 	e.Statement = s
@@ -96,8 +101,11 @@ func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, 
 	s.Rules = s.Rules.withSites(s.ownSites())
 	s.Days = DaysOf(days)
 	s.Totals = hoursOf(days)
+	if pay := payOf(new(v.Run.People[t.Employee])); e.CoversPay && !pay.isEmpty() {
+		s.Pay = h.hidePay(pay)
+	}
 	employed := t.Rostered && slices.ContainsFunc(days, func(d attendance.Day) bool { return d.Status != attendance.NotEmployed })
-	return employed || len(s.Days) > 0, err
+	return employed || len(s.Days) > 0 || s.Pay != nil, err
 }
 
 // hideKinds replaces the kinds of absence with references. It must run before any other value is hidden.

@@ -66,6 +66,7 @@ func (v *Evidence) ComparePay(e *LogEntry, t *attendance.Timeline) []Finding {
 			c.adjustments(&folded[i])
 		}
 	}
+	c.list()
 	return c.findings
 }
 

@@ -16,6 +16,8 @@ type Progress struct {
 	// SealedAt is zero until all statements of that closing have been appended.
 	SealedAt time.Time `json:"sealed_at,omitzero"`
 	People   int       `json:"people,omitzero"`
+	// CoversPay is set with ClosedAt, so that all statements of a closing agree even if the deployment's version rises meanwhile.
+	CoversPay bool `json:"covers_pay,omitzero"`
 	Cursor
 	// Backlog is set while amendments wait. It then has the real cursor, and the one above stays before the first adjustment
 	// that waits. Losing the backlog therefore repeats amendments rather than skipping one.
@@ -99,6 +101,7 @@ func Next(periods []Period) (*Period, Kind) {
 // Entry returns a new entry for the period. For a statement, Evidence.Statement then fills in the content.
 func (p *Period) Entry(company string, kind Kind, now time.Time) *LogEntry {
 	e := &LogEntry{Kind: kind, Company: company, Period: p.Name, From: p.From, To: p.To, ClosedAt: p.Progress.ClosedAt, SealedAt: now}
+	e.CoversPay = p.Progress.CoversPay && (kind == KindStatement || kind == KindClosing)
 	if kind == KindClosing || (kind == KindReopening && p.Begun()) {
 		e.People = p.Progress.People
 	}

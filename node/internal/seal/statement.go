@@ -31,6 +31,7 @@ type Statement struct {
 	Rules       Rules        `json:"rules"`
 	Days        []Day        `json:"days"`
 	Totals      Hours        `json:"totals"`
+	Pay         *Pay         `json:"pay,omitzero"` // in the statement of a closing that covers pay, unless the run pays nothing
 }
 
 // Punch is a punch with the badge under which it is stored, if that is not the person's own id.

@@ -29,19 +29,25 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
-	if c, err = db.withBankPayouts(ctx, r.Company, c); err != nil {
-		return nil, err
-	}
 	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
 		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
 			return err
+		}
+		if plan.Period.Closes {
+			if err := db.freeze(ctx, v, plan); err != nil {
+				return err
+			}
 		}
 		if err := v.queueFeed(lock, plan.Feed); err != nil {
 			return err
 		}
 		return db.writePlan(ctx, v, r.By, plan)
 	}
-	err = db.withCompanyLock(ctx, controlLane.at(string(r.Home)), r.Company, apply)
+	l := controlLane
+	if needs.Closing != nil {
+		l = backgroundLane // a closing reads all days of its period, which takes a large company longer than the other lane allows
+	}
+	err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
 	if err == nil && r.DryRun && r.Observe != nil {
 		r.Observe(plan)
 	}
@@ -70,6 +76,7 @@ func (db *DB) permitChange(ctx context.Context, r *change.Request, c change.Chan
 // loads them and tries again. The caller must hold the company's lock.
 func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, needs *change.Needs, c change.Change) (*change.Plan, error) {
 	l := factLoader{db: db, v: v, Facts: change.NewFacts()}
+	l.Deployed = v.deployed
 	if err := l.load(ctx, needs); err != nil {
 		return nil, err
 	}
@@ -80,10 +87,7 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		var balance *change.NeedsBalance
 		var leave *change.NeedsLeave
 		var rota *change.NeedsRota
-		var paidOut *change.NeedsPaidOut
 		switch {
-		case errors.As(err, &paidOut):
-			err = l.loadPaidOut(ctx)
 		case errors.As(err, &hours):
 			err = l.loadHours(ctx, hours)
 		case errors.As(err, &colleagues):
@@ -111,6 +115,9 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 	}
 	if plan.Upgrades != nil {
 		if err := putRecords(ctx, v.tx, v.deployed, plan.Upgrades, []string{v.home}, []string{v.company}); err != nil {
+			return err
+		}
+		if err := db.settleAdjusted(ctx, v, plan.Upgrades.NewestRulesFrom()); err != nil {
 			return err
 		}
 	}

@@ -87,8 +87,8 @@ func (v *companyView) writeRecords(p *change.Plan) error {
 	}
 	v.writeCorrections(p.Corrections)
 	v.writePeriod(p)
-	if err := v.writeBankPayouts(&p.Period); err != nil {
-		return err
+	if p.Period.Reopened {
+		v.thaw(&p.Period.Period)
 	}
 	v.noticeRota(p.Notices)
 	v.noticeEdits(p.Edited)

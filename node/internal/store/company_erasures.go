@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store/compact"
 	"github.com/punchclock/punchclock/node/punch"
@@ -43,9 +44,10 @@ func (r Rows) add(other Rows) {
 // Punches do not wait for it.
 const erasureBatch = 500
 
-// EraseEmployee removes what the company knows about an employee up to now. Days, adjustments and changes keep their
-// totals under a pseudonym. An erasure that was interrupted goes on when it is called again, or with the next retention.
-func (db *DB) EraseEmployee(ctx context.Context, by access.Actor, company, employee, reason string) (Rows, error) {
+// EraseEmployee removes what the company knows about an employee up to now. Days, adjustments, payouts and changes keep their
+// totals under a pseudonym. It refuses, and lists the amounts, if the employee is still owed something and confirmOwed is not set.
+// An erasure that was interrupted goes on when it is called again, or with the next retention.
+func (db *DB) EraseEmployee(ctx context.Context, by access.Actor, company, employee, reason string, confirmOwed bool) (Rows, error) {
 	if err := db.permit(ctx, company, state.Delete); err != nil {
 		return nil, err
 	}
@@ -60,8 +62,12 @@ func (db *DB) EraseEmployee(ctx context.Context, by access.Actor, company, emplo
 	if err := db.foldLast(ctx, company, employee); err != nil {
 		return done, err
 	}
+	request := erasureRequest{by: by, employee: employee, reason: reason, confirmOwed: confirmOwed}
+	if request.unused, err = db.settleLast(ctx, company, employee); err != nil {
+		return done, err
+	}
 	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
-		done, err = beginErasure(ctx, by, v, lock, employee, reason)
+		done, err = db.beginErasure(ctx, v, lock, &request)
 		return err
 	}); err != nil {
 		return nil, err
@@ -115,11 +121,32 @@ func (db *DB) foldLast(ctx context.Context, company, employee string) error {
 	return nil
 }
 
+type erasureRequest struct {
+	by               access.Actor
+	employee, reason string
+	unused           payable.Lines // the person's balances
+	confirmOwed      bool
+}
+
 // beginErasure deletes the employee's rows from the small tables and writes the tombstones, in one transaction. From then
 // on no fold reads a punch or writes a day of the employee.
-func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock sheetLock, employee, reason string) (Rows, error) {
+func (db *DB) beginErasure(ctx context.Context, v *companyView, lock sheetLock, r *erasureRequest) (Rows, error) {
+	employee := r.employee
 	now, last, err := checkErasure(ctx, v, employee)
 	if err != nil {
+		return nil, err
+	}
+	pay, err := db.readErasedPay(ctx, v, employee)
+	if err != nil {
+		return nil, err
+	}
+	owed := payable.Owed{Unpaid: pay.unpaid.Erased().Sums(), Balances: r.unused}
+	if !owed.IsEmpty() && !r.confirmOwed {
+		return nil, &punch.Error{Code: punch.Conflict, Field: "confirm-owed", Message: "nothing was erased, because the employee is still owed " +
+			owed.String() + "; pay that and close its runs first, or add --confirm-owed"}
+	}
+	pseudonym := "erased-" + uuid.NewV4().String()[:18]
+	if err := pay.keep(v, pseudonym); err != nil {
 		return nil, err
 	}
 	ids, err := idsOf(ctx, v, employee, now)
@@ -136,7 +163,7 @@ func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock she
 	}
 	seq := all.add(v.company, fold.Change{Kind: fold.ChangeErasure, Employee: employee, Document: string(document)})
 	all.queue(v.tx, region.Name(v.home))
-	if err := entomb(ctx, v, ids, employee, last+1, seq); err != nil {
+	if err := entomb(ctx, v, ids, employee, pseudonym, last+1, seq); err != nil {
 		return nil, err
 	}
 	if err := forgetAccounts(ctx, v, employee); err != nil {
@@ -146,11 +173,14 @@ func beginErasure(ctx context.Context, by access.Actor, v *companyView, lock she
 	if err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(map[string]any{"reason": reason}, json.Deterministic(true))
+	text, err := json.Marshal(struct {
+		Reason string       `json:"reason"`
+		Owed   payable.Owed `json:"confirmed_owed,omitzero"`
+	}{r.reason, owed})
 	if err != nil {
 		return nil, err
 	}
-	return done, writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeErasure), subject: "(erased)", document: string(text)})
+	return done, writeAudit(ctx, r.by, v.tx, v.home, v.company, audited{action: string(fold.ChangeErasure), subject: "(erased)", document: string(text)})
 }
 
 // removeRows deletes the employees' rows from the tables that are small enough for one transaction, such as the roster,
@@ -216,8 +246,7 @@ const entombSQL = `INSERT INTO erasures (crdb_region, company_id, employee_id, s
 
 // entomb writes a tombstone for each id under which the employee has punched. It writes another for the pseudonym, which
 // keeps folds from changing the days that are stored under it.
-func entomb(ctx context.Context, v *companyView, ids []punchedAs, employee string, keptFrom attendance.Date, seq int64) error {
-	pseudonym := "erased-" + uuid.NewV4().String()[:18]
+func entomb(ctx context.Context, v *companyView, ids []punchedAs, employee, pseudonym string, keptFrom attendance.Date, seq int64) error {
 	now := time.Now()
 	var b pgx.Batch
 	// The pseudonym's tombstone spans no time, because no punch has this id.
@@ -344,7 +373,7 @@ func (db *DB) rename(ctx context.Context, company, table string, t *tombstone) (
 				if err := compact.Expand(&document); err != nil {
 					return err
 				}
-				text, err := fold.Anonymous(fold.ChangeKind(of), document, t.pseudonym)
+				text, err := anonymous(fold.ChangeKind(of), document, t.pseudonym)
 				if packed { // a day of an older fold version must stay JSON
 					text = compact.Pack(text)
 				}

@@ -136,17 +136,17 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 			t.Errorf("the export has %d punches, want 2 under the id and 2 under the card", tables["punches"])
 		}
 		before := l.totals()
-		if _, err := operator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request"); err == nil {
+		if _, err := operator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request", true); err == nil {
 			t.Error("an operator may erase")
 		}
 		for employee, want := range map[string]punch.Code{"ben": punch.Conflict, "annna": punch.NotFound} {
-			if _, err := s.EraseEmployee(s.ctx, anOperator, l.company, employee, "request"); punch.CodeOf(err) != want {
+			if _, err := s.EraseEmployee(s.ctx, anOperator, l.company, employee, "request", true); punch.CodeOf(err) != want {
 				t.Errorf("erase %s: %v, want %s", employee, err, want)
 			}
 		}
 		l.interruptErasure()
 		migrator := s.mustOpenWith(testConfig(s.server.URLAs(MigratorRole, s.server.Name, "us-east")), testDeps())
-		done, err := migrator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request")
+		done, err := migrator.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request", true)
 		if err != nil || done["punches"] != 4 || done["changes"] == 0 {
 			t.Fatalf("the interrupted erasure went on with %v, %v", done, err)
 		}
@@ -220,7 +220,7 @@ func TestErasureFoldsLatePunches(t *testing.T) {
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
 		s.record(company, "anna", punch.In, at("08:00"))
 		s.record(company, "anna", punch.Out, at("16:00"))
-		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request", true); err != nil {
 			t.Fatal(err)
 		}
 		worked := s.worked(company, "erased-%")
@@ -249,7 +249,7 @@ func TestTheDateAfterAnErasureIsFolded(t *testing.T) {
 		date, _ := workday()
 		s.rosterOf(company).imports("employees", fmt.Sprintf("employee;name;active_to\nanna;Anna;%s\n", date+2), 1, 0, 0, 0)
 		s.record(company, "anna", punch.In, time.Now().Add(-25*time.Hour))
-		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "anna", "request", true); err != nil {
 			t.Fatal(err)
 		}
 		s.record(company, "anna", punch.In, time.Now().Add(time.Minute))

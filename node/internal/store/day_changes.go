@@ -71,7 +71,7 @@ func (c *changed) queue(tx *dbconn.Tx, home region.Name) {
 func (db *DB) DayHistory(
 	ctx context.Context, home region.Name, company, employee string, date attendance.Date, after int64,
 ) (list []fold.Change, more bool, err error) {
-	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 ORDER BY seq LIMIT $7`
+	const page = `AND employee_id = $4 AND work_date = $5 AND seq > $6 AND kind <> 'pay' ORDER BY seq LIMIT $7`
 	_, err = db.readCompany(ctx, string(home), company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		sizes, err := v.collect(ctx, scanChangeSize, changeSizesSQL+page, employee, date.Time(), after, historyPageRows+1)
 		if err != nil {

@@ -125,7 +125,7 @@ func (w *week) erasePerson(operator *DB, path string) {
 	w.send("POST /v1/roster/employees?rebuild=1", `[{"employee":"anna","active_to":"%s"}]`, w.monday+10)
 	before := w.compare(path)
 	meanwhile := w.interrupt("the erasure of Anna", path, func(ctx context.Context) error {
-		_, err := operator.EraseEmployee(ctx, anOperator, w.id, "anna", "asked")
+		_, err := operator.EraseEmployee(ctx, anOperator, w.id, "anna", "asked", true)
 		if punch.CodeOf(err) == punch.NotFound { // the interrupted call has just finished
 			return nil
 		}

@@ -204,7 +204,7 @@ func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 			c.employ("idle-1", time.Time{}, time.Now().Add(-time.Minute))
 			c.employ("ben", time.Time{}, time.Time{})
 			c.wantCounts("before the erasure", c.today-1)
-			_, err := c.EraseEmployee(c.ctx, anOperator, c.id, "idle-1", "asked for it")
+			_, err := c.EraseEmployee(c.ctx, anOperator, c.id, "idle-1", "asked for it", true)
 			c.must(err)
 		},
 		"an interrupted erasure ends after the id has returned": func(c *largeCompany) {

@@ -89,7 +89,13 @@ func (db *DB) Fold(
 		if err != nil {
 			return err
 		}
-		db.queueOutcomes(pipelineOf(tx), home, locks, sheets, do(sheets))
+		outcomes := do(sheets)
+		for i := range outcomes {
+			if err := db.settleWithdrawn(ctx, homeView(tx, home, outcomes[i].Company), outcomes[i].Withdrawn); err != nil {
+				return err
+			}
+		}
+		db.queueOutcomes(pipelineOf(tx), home, locks, sheets, outcomes)
 		return nil
 	})
 	return skipped, db.narrowLocked(ctx, home, err)

@@ -186,7 +186,7 @@ func TestErasureCoversHistoryAndAccounts(t *testing.T) {
 		if !strings.Contains(export, "zelda-card") || !strings.Contains(export, "payroll:zelda") || strings.Contains(export, "carl") {
 			t.Errorf("the export lacks her history, or has a colleague's: %s", export)
 		}
-		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "zelda", "asked"); err != nil {
+		if _, err := s.EraseEmployee(s.ctx, anOperator, company, "zelda", "asked", true); err != nil {
 			t.Fatal(err)
 		}
 		log := s.auditLog("us-east", company)

@@ -25,7 +25,7 @@ func TestChangedLimitsAreFoundAcrossAHome(t *testing.T) {
 		changed("years later", m.id, false)
 		m.must(db.SetRoles(m.ctx, m.id, "mia", access.Parse("employee manager", "bar"), ""))
 		changed("after new roles", m.id, true)
-		_, err := m.EraseEmployee(m.ctx, anOperator, l.company, l.id, "request")
+		_, err := m.EraseEmployee(m.ctx, anOperator, l.company, l.id, "request", true)
 		m.must(err)
 		changed("after an erasure", l.company, true)
 		m.hire(l.id, "", "employee") // another company's employee does not lift the tombstone

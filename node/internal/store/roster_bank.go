@@ -5,6 +5,7 @@ import (
 	"encoding/json/v2"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -18,12 +19,17 @@ import (
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
-// These are among a person's documents. A closed run's record of payouts is named by the run's first date.
+// These are among a person's documents. A closed run's record of payouts is named by the run's first date, settled hours by their work
+// date, and what an erasure has kept by the date on which it is paid.
 const (
 	bankOpening  = "bank:opening"
 	bankPaid     = "bank:paid:"
+	bankSettled  = "bank:settled:"
+	bankKept     = "bank:kept:"
 	bankSubtotal = "subtotal:bank"
 	isBank       = `t.name LIKE 'bank:%'`
+	isBankPaid   = `t.name LIKE '` + bankPaid + `%'`
+	isBankKept   = `t.name LIKE '` + bankKept + `%'`
 )
 
 const (
@@ -80,15 +86,9 @@ func (db *DB) readBanks(ctx context.Context, v *companyView, q bank.Query) (*ban
 	if err := v.tx.Flush(ctx); err != nil {
 		return nil, err
 	}
-	if r.OnlyPayouts {
-		r.From = bank.FirstOpen(r.From, r.closed)
-	}
-	if r.OnlyPayouts && r.From > r.To {
-		r.nextSeq = 0
-		for _, a := range r.accounts {
-			a.Start = bank.State{From: r.From}
-		}
-		return r, nil
+	r.queueVersions(v)
+	if err := v.tx.Flush(ctx); err != nil {
+		return nil, err
 	}
 	if err := r.checkSubtotals(ctx, v); err != nil {
 		return nil, err
@@ -99,7 +99,11 @@ func (db *DB) readBanks(ctx context.Context, v *companyView, q bank.Query) (*ban
 
 func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	var settings []attendance.Settings
-	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { settings = s.versions })
+	var correctedFrom attendance.Date
+	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) {
+		settings = s.versions
+		correctedFrom = s.record.NewestRulesFrom()
+	})
 	v.queuePeriods(&r.periods)
 	if v.from == v.home { // the feed of a moving company is in two regions, and cannot vouch for a subtotal
 		each(v.queue(`SELECT t.next_seq FROM timesheets AS t WHERE HERE(t)`), pgx.RowTo[int64], func(seq *int64) { r.nextSeq = *seq })
@@ -116,11 +120,7 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 		return err
 	}
 
-	for _, p := range r.periods {
-		if p.Closed {
-			r.closed = append(r.closed, ledger.Dates{From: p.From, To: p.To})
-		}
-	}
+	r.closed = closedDates(r.periods)
 	company := board.Company{Settings: settings}
 	current := company.On(r.Today)
 	loc, err := zone.Load(current.Zone)
@@ -130,7 +130,10 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	for i := range list {
 		p := &list[i]
 		a := &bankAccount{Employee: p.ID, Name: p.Name, Team: p.Team, Closed: r.closed}
-		a.LastDays = p.LastDays(people.DatedZones(p, company.Settings, loc, current.Workplace))
+		a.LastDays = p.LastDays(people.DatedZones(p, company.Settings, loc, current.Workplace), correctedFrom)
+		if correctedFrom <= attendance.MaxDate { // the previous release charges time off on all dates
+			a.First = bank.FirstDate(settings, p.Postings)
+		}
 		r.byID[p.ID] = a
 		r.accounts = append(r.accounts, &a.Account)
 		r.employees = append(r.employees, p.ID)
@@ -160,9 +163,14 @@ func (r *bankRead) queueRecords(v *companyView) {
 		case bankOpening:
 			return decodeRule(document, "employee_documents", v.company, &a.Opening)
 		}
+		if strings.HasPrefix(name, bankSettled) {
+			a.Settled = append(a.Settled, bank.Settled{})
+			return decodeRule(document, "employee_documents", v.company, &a.Settled[len(a.Settled)-1])
+		}
 		var paid bank.Paid
 		err := decodeRule(document, "employee_documents", v.company, &paid)
 		a.Paid = append(a.Paid, paid.Payouts...)
+		a.PaidOffsets = append(a.PaidOffsets, paid.Offsets...)
 		return err
 	})
 }

@@ -16,81 +16,23 @@ import (
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
-// This file writes the two records that banked overtime has: what a closed run has paid out, and what retention has carried
-// forward.
-
-// BankPayouts returns what the query's dates pay out of all its accounts until today, by employee.
-func (db *DB) BankPayouts(ctx context.Context, home string, q bank.Query) (map[string][]bank.Payout, error) {
-	all := make(map[string][]bank.Payout)
-	q.OnlyPayouts = true
-	q.To = min(q.To, q.Today) // later days are not stored yet, and time off may still use the hours
-	q.Limit = bank.PageSize
-	for {
-		page, err := db.BankAccounts(ctx, home, q)
-		if err != nil {
-			return nil, err
-		}
-		for _, a := range page {
-			q.After = a.Employee
-			if payouts := a.Statement(q.From, q.To).Payouts; len(payouts) > 0 {
-				all[a.Employee] = payouts
-			}
-		}
-		if len(page) < q.Limit {
-			return all, nil
-		}
-	}
-}
-
-// bankingToday returns the company's home and date, and whether it banks overtime. It looks at the stored text first, because a
+// bankingToday returns the company's date if it banks overtime, and zero otherwise. It looks at the stored text first, because a
 // period can be closed even if this node cannot read the settings.
-func (db *DB) bankingToday(ctx context.Context, company string) (home string, today attendance.Date, banks bool, err error) {
+func (v *companyView) bankingToday(ctx context.Context) (attendance.Date, error) {
 	var co board.Company
-	err = db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error {
-		home = v.home
-		q := v.last().queue(`SELECT ` + settingsColumns + ` FROM settings AS s WHERE HERE(s)
-			AND EXISTS (SELECT 1 FROM settings AS t WHERE HERE(t) AND strpos(t.document, '"overtime_bank":') > 0) ORDER BY s.effective_from`)
-		v.readSettings(q, func(s *storedSettings) { co.Settings = s.versions })
-		return v.tx.Flush(ctx)
-	})
-	if err != nil || len(co.Settings) == 0 {
-		return home, 0, false, err
+	q := v.queue(`SELECT ` + settingsColumns + ` FROM settings AS s WHERE HERE(s)
+		AND EXISTS (SELECT 1 FROM settings AS t WHERE HERE(t) AND strpos(t.document, '"overtime_bank":') > 0) ORDER BY s.effective_from`)
+	v.readSettings(q, func(s *storedSettings) { co.Settings = s.versions })
+	if err := v.tx.Flush(ctx); err != nil || len(co.Settings) == 0 {
+		return 0, err
 	}
 	now := time.Now()
 	current := co.On(dateOf(now))
 	loc, err := zone.Load(current.Zone)
 	if err != nil {
-		return home, 0, false, err
+		return 0, err
 	}
-	return home, board.Today(now, current, loc), true, nil
-}
-
-// withBankPayouts adds to the closing of a period what that period pays out. It reads before the company's lock is taken, because
-// a large company needs seconds. If a day changes meanwhile, the next run pays the difference, as after any late correction.
-func (db *DB) withBankPayouts(ctx context.Context, company string, c change.Change) (change.Change, error) {
-	period, isPeriod := c.(change.Period)
-	if !isPeriod || !period.Closed {
-		return c, nil
-	}
-	home, today, banks, err := db.bankingToday(ctx, company)
-	if err != nil || !banks {
-		return c, err
-	}
-	period.BankPayouts, err = db.BankPayouts(ctx, home, bank.Query{Company: company, From: period.From, To: period.To, Today: today})
-	return period, err
-}
-
-// writeBankPayouts stores the record of a closing, or deletes it when the period is reopened.
-func (v *companyView) writeBankPayouts(p *change.PeriodResult) error {
-	name := bankPaid + p.From.String()
-	if p.Reopened {
-		v.queue(`DELETE FROM employee_documents AS t WHERE HERE(t) AND t.name = $4`, name)
-	}
-	documents := make(map[string]any)
-	for employee, payouts := range p.BankPayouts {
-		documents[employee] = bank.Paid{From: p.From, Payouts: payouts}
-	}
-	return v.queueDocumentsOfEmployees(name, documents)
+	return board.Today(now, current, loc), nil
 }
 
 // queueDocumentsOfEmployees stores a document for each of some employees, unless they have been erased.
@@ -113,9 +55,12 @@ func (v *companyView) queueDocumentsOfEmployees(name string, byEmployee map[stri
 
 // carryBanks stores the state of every account at the first date that retention keeps. It can be interrupted and repeated.
 func (db *DB) carryBanks(ctx context.Context, company string, keptFrom attendance.Date) error {
-	_, today, banks, err := db.bankingToday(ctx, company)
-	q := bank.Query{Company: company, From: keptFrom, To: keptFrom - 1, Today: today, Limit: carriedAtOnce}
-	for more := banks; more && err == nil; {
+	q := bank.Query{Company: company, From: keptFrom, To: keptFrom - 1, Limit: carriedAtOnce}
+	err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) (err error) {
+		q.Today, err = v.bankingToday(ctx)
+		return err
+	})
+	for more := q.Today != 0; more && err == nil; {
 		var page []*bank.Account
 		err = db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 			r, err := db.readBanks(ctx, v, q)
@@ -153,21 +98,4 @@ func (l *factLoader) loadBank(ctx context.Context, n *change.NeedsBalance) error
 	}
 	l.Balance = &change.Balance{Leave: account, Bank: r.accounts[0]}
 	return nil
-}
-
-// loadPaidOut finds the latest work whose banked overtime a closed run has paid out.
-func (l *factLoader) loadPaidOut(ctx context.Context) error {
-	until := attendance.Date(-1)
-	l.PaidOutUntil = &until
-	var document string
-	records := l.v.queue(`SELECT t.document FROM employee_documents AS t WHERE HERE(t) AND t.name LIKE '` + bankPaid + `%'`)
-	forEach(records, []any{&document}, func() error {
-		var paid bank.Paid
-		err := decodeRule(document, "employee_documents", l.v.company, &paid)
-		for i := range paid.Payouts {
-			until = max(until, paid.Payouts[i].Of.Date)
-		}
-		return err
-	})
-	return l.v.tx.Flush(ctx)
 }

@@ -68,8 +68,8 @@ type PayoutQuery struct {
 func (db *DB) Payouts(ctx context.Context, home string, q PayoutQuery) (list []ledger.Listed, err error) {
 	args := []any{q.From.Time(), q.To.Time(), q.AfterEmployee, entryPrefix + q.AfterID, q.Limit}
 	sql := `SELECT t.employee_id, coalesce(e.name, ''), ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
-		WHERE HERE(t) AND ` + isEntry + ` AND ` + entryJSON + `->>'type' = 'payout' AND ` + entryDate + ` BETWEEN $4 AND $5
-			AND strpos(t.document, '"kind":"` + attendance.BankedOvertime + `"') = 0 AND (t.employee_id, t.name) > ($6::text, $7::text)` + among(&args, q.Among) + `
+		WHERE HERE(t) AND ` + isPayout + ` AND ` + entryDate + ` BETWEEN $4 AND $5
+			AND (t.employee_id, t.name) > ($6::text, $7::text)` + among(&args, q.Among) + `
 		ORDER BY t.employee_id, t.name LIMIT $8`
 	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		list, err = v.last().collect(ctx, v.scanBalanceEntry, sql, args...)

@@ -87,7 +87,7 @@ func TestNoSubtotalOutlastsItsPersonOrItsDates(t *testing.T) {
 			t.Fatalf("Anna has %d subtotals and Ben %d, want 2 and 1", stored("anna"), stored("ben"))
 		}
 		v.send("POST /v1/roster/employees", `[{"employee":"ben","active_to":"%s"}]`, v.today-3)
-		_, err := v.EraseEmployee(v.ctx, anOperator, v.id, "ben", "asked")
+		_, err := v.EraseEmployee(v.ctx, anOperator, v.id, "ben", "asked", true)
 		v.check(err)
 		v.saveSubtotals(v.ctx, "us-east", v.id, flexitimeSubtotals, map[string]any{"ben": ledger.Subtotals{}}) // a reader that was slow
 		if n := stored("ben"); n != 0 {

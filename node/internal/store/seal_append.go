@@ -9,8 +9,10 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // sealBatch is how many people one transaction seals. The company's folds and changes wait for that transaction.
@@ -187,6 +189,7 @@ func (s *sealStep) close(ctx context.Context, p *seal.Period) (*seal.Period, err
 
 	if at.ClosedAt.IsZero() {
 		at.ClosedAt = p.ChangedAt
+		at.CoversPay = s.v.deployed.Allows(upgrade.PayLists)
 		at.Through = s.lock.nextSeq
 	}
 	if err := s.statements(ctx, p, seal.KindStatement, ids); err != nil {
@@ -278,7 +281,14 @@ func (s *sealStep) statements(ctx context.Context, p *seal.Period, kind seal.Kin
 	if len(ids) == 0 {
 		return nil
 	}
+	run := new(payable.Run)
+	if kind == seal.KindStatement && p.Progress.CoversPay {
+		run = s.db.queueRecorded(s.v, RunQuery{Only: ids, From: p.From, To: p.To})
+	}
 	evidence, err := s.db.readEvidence(ctx, s.v, ids, p.From, p.To, kind)
+	if err == nil {
+		evidence.Run = *run
+	}
 	for i := 0; err == nil && i < len(evidence.People); i++ {
 		e := p.Entry(s.v.company, kind, s.now)
 		var active bool

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/seal"
@@ -21,6 +22,12 @@ func (db *DB) EvidenceOfPay(ctx context.Context, home, company string, ids []str
 		db.planForArguments(v)
 		v.queuePeriods(&e.Periods)
 		v.queuePaid(e, ids, from-seal.PaidBack, to+seal.PaidAhead)
+		e.Run = *db.queueRecorded(v, RunQuery{Only: ids, From: from, To: to})
+		e.Adjusted = make([]board.Person, len(ids))
+		for i, id := range ids {
+			e.Adjusted[i].Employee = id
+		}
+		v.queueAdjustments(board.Span{From: from, To: to}, e.Adjusted)
 	})
 }
 

@@ -143,7 +143,7 @@ func TestRemovedStatementsLeaveTheRestVerifiable(t *testing.T) {
 		s.must(errorOf(s.SetPeriod(s.ctx, foldHome, l.company, next)))
 		s.sealAll("us-east", l.company)
 		s.exec(`UPDATE seals SET employee_id = 'kept' WHERE company_id = $1 AND employee_id = $2 AND period = 'p2'`, l.company, l.id)
-		s.must(errorOf(s.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request")))
+		s.must(errorOf(s.EraseEmployee(s.ctx, anOperator, l.company, l.id, "request", true)))
 		// An erasure by release 0.3 leaves the statement, and the next retention run finds it.
 		s.exec(`UPDATE seals SET employee_id = $2 WHERE company_id = $1 AND employee_id = 'kept'`, l.company, l.id)
 		s.must(errorOf(s.ApplyRetention(s.ctx, anOperator, l.company, l.date, false)))

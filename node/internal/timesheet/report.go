@@ -33,8 +33,9 @@ type Figures struct {
 
 // AddPayouts adds payouts of banked overtime, which belong to no day.
 func (f *Figures) AddPayouts(payouts []bank.Payout) {
-	paid := bank.Pay(payouts)
-	f.PaidOut += paid.Overtime()
+	for i := range payouts {
+		f.PaidOut += payouts[i].Seconds
+	}
 }
 
 // Add adds other to f.

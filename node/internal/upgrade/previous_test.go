@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
@@ -21,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
@@ -65,6 +67,10 @@ var documents = map[string]any{
 	"company_documents/inspections":      inspection.Links{},
 	"company_documents/profile":          settings.Profile{},
 	"company_documents/wages":            wages.Options{},
+	"employee_documents/bank:paid:":      bank.Paid{},
+	"employee_documents/bank:kept:":      bank.Paid{},
+	"employee_documents/bank:settled:":   bank.Settled{},
+	"employee_documents/pay:":            payable.Record{},
 	"employee_documents/entry:":          ledger.Entry{},
 	"employee_documents/import:":         undo.Record{},
 	"employee_documents/leave_closing":   leave.Closing{},

@@ -44,6 +44,16 @@ func NewRecord() Record {
 	return Record{Rules: []attendance.Upgrade{{RulesVersion: NewestRules, From: attendance.MinDate}}, Had: slices.Clone(Corrections)}
 }
 
+// NewestRulesFrom returns the first date that the newest rules calculate, or a date after all others if the company has yet to get them.
+func (r *Record) NewestRulesFrom() attendance.Date {
+	for _, u := range r.Rules {
+		if u.RulesVersion == NewestRules {
+			return u.From
+		}
+	}
+	return attendance.MaxDate + 1
+}
+
 // Missing returns the corrections that the company has not had, in their order.
 func (r *Record) Missing() []Correction {
 	return slices.DeleteFunc(slices.Clone(Corrections), func(c Correction) bool { return slices.Contains(r.Had, c) })

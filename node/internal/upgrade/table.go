@@ -18,6 +18,8 @@ const (
 	SenderTeams      Feature = "sender_teams"
 	MisplacedPunches Feature = "misplaced_punches"
 	LayoutExcludes   Feature = "layout_excludes"
+	// PayLists is the list that a closing freezes, and with it the settled hours of banked overtime.
+	PayLists Feature = "pay_lists"
 )
 
 // Row says what a feature adds to what PreviousRelease knows.
@@ -40,6 +42,10 @@ var Table = []Row{
 	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
 	{Feature: MisplacedPunches, Routes: []string{"POST /v1/pay-runs/misplaced-punches"}},
 	{Feature: LayoutExcludes, Members: []string{"company_documents/export_layouts.*.excludes"}},
+	{Feature: PayLists, Members: []string{
+		"employee_documents/pay:", "employee_documents/bank:settled:", "employee_documents/bank:kept:", "employee_documents/bank:paid:.offsets",
+		"statements.pay",
+	}},
 }
 
 // senderTeamsInDays are the places where a day repeats the column. They are empty as long as the column is.

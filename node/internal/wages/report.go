@@ -2,7 +2,6 @@ package wages
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -10,7 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
-	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -89,8 +88,8 @@ func (s *sums) parts() (list []Part) {
 
 // Worker is all that one person's cost depends on.
 type Worker struct {
-	*board.Person // with her stored days and adjustments
-	Payouts       []bank.Payout
+	*board.Person               // with her stored days and adjustments
+	List          *payable.List // what the dates pay her; only an actual cost needs it
 	Rates         Rates
 	// Timeline must have the plans for Lead dates before the estimate's too. Where leave can be unpaid, it must also cover the
 	// Reach of the estimate's dates and of the adjustments' work dates.
@@ -186,18 +185,16 @@ func (e *Estimate) actual(w *Worker, person *Person, book func(attendance.Date, 
 			book(date, person.Hours(date, &hours))
 		}
 	}
-	sum := timesheet.Sum{From: e.From, To: e.To}
-	for _, row := range w.Adjustments {
-		a, paid, err := sum.AddAdjustment(row)
-		if err != nil {
-			return fmt.Errorf("employee %s: %w", w.Employee, err)
-		}
-		if paid {
-			book(a.BookedOn, person.Adjustment(row.WorkDate, new(timesheet.OfAdjustment(&a))))
-		}
+	for i := range w.List.Adjustments {
+		a := &w.List.Adjustments[i]
+		book(a.BookedOn, person.Adjustment(a.WorkDate, new(timesheet.OfAdjustment(a))))
 	}
-	for i := range w.Payouts {
-		book(w.Payouts[i].Date, person.Payout(&w.Payouts[i]))
+	for i := range w.List.Offsets {
+		o := &w.List.Offsets[i]
+		book(o.Date, person.Adjustment(o.WorkDate, new(o.Pay())))
+	}
+	for i := range w.List.Bank {
+		book(w.List.Bank[i].Date, person.Payout(&w.List.Bank[i]))
 	}
 	return nil
 }

@@ -113,6 +113,7 @@ components:
         id: {$ref: "#/components/schemas/PunchID"}
         reason: {type: string}
         booked_on: {type: string, format: date, description: Marks a correction of a closed day. The pay run of this date has it.}
+        settled: {type: boolean, description: "Marks hours that stay in the account after a change of their day, because they had been used."}
     BankAccount:
       type: object
       description: In seconds of time off. Opening, earned and manual add up to taken, paid out and the balance.

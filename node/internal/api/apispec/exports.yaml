@@ -63,10 +63,10 @@ paths:
         once, at most three for a company and two for a caller, and answers others 503. An export ends after ten minutes, and
         when its reader takes nothing for 30 s. From level 2 of degradation on there are no exports.
 
-        `totals` is what to pay: the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
+        In `totals`, `payable` is what to pay: in JSON a list of `PayLine`, and in CSV the sum of each amount. The other figures are the days, plus the adjustments whose `booked_on` lies in the dates. `adjustments`
         counts them, and `adjusted_worked_seconds` is their part of `worked_seconds`. `days` has closed days as they
         were closed. `flexitime_balance_seconds` in `totals` is the balance of `/v1/flexitime` at the end of `to`.
-        In JSON, a total lists any `payouts` and `bank_payouts` on the dates, and people with payouts but no days follow the others.
+        In JSON, a total also lists any `payouts` and `bank_payouts` on the dates. People with payouts but no days follow the others.
 
         `folds_pending` in the last line of `days` and `totals` is true while corrections or changes of the roster wait
         for their fold. The rows may lack these changes, so export again later. It is also true if the days could not all
@@ -143,7 +143,7 @@ components:
         seq: {type: integer, format: int64, minimum: 1}
         kind:
           description: >-
-            `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` or `retention`. Kinds are added; skip the
+            `day`, `correction`, `decision`, `adjustment`, `pay`, `period`, `erasure` or `retention`. Kinds are added; skip the
             kinds that you do not know. An `erasure` names an employee whose data must go. A `retention` stands for all
             changes before it, which are gone, unless its document has `restored_at`: then it marks a restore of the
             database, and only the changes in `lost` are gone.
@@ -156,13 +156,14 @@ components:
     ChangeDocument:
       type: object
       description: >-
-        The `kind` of the change selects the schema: the whole day, correction, adjustment or period, and with a decision
+        The `kind` of the change selects the schema: the whole day, correction, adjustment, list of a run or period, and with a decision
         its correction. After an erasure only totals are left, and nothing of a correction.
       anyOf:
         - {$ref: "#/components/schemas/Day"}
         - {$ref: "#/components/schemas/Correction"}
         - {$ref: "#/components/schemas/Adjustment"}
         - {$ref: "#/components/schemas/PeriodChange"}
+        - {$ref: "#/components/schemas/PayChange"}
         - {$ref: "#/components/schemas/RetentionChange"}
     PeriodChange:
       type: object
@@ -174,6 +175,31 @@ components:
         closed: {type: boolean}
         changed_by: {type: string}
         changed_at: {type: string, format: date-time}
+        pay_lists:
+          type: integer
+          description: >-
+            Of a closing: how many changes of the kind `pay` directly precede it. It is missing if the closing has frozen no lists,
+            because an earlier release has made it or an upgrade was under way.
+    PayChange:
+      type: object
+      description: All that a run pays one person, as its closing has frozen it.
+      required: [period, from, to, payable]
+      properties:
+        period: {$ref: "#/components/schemas/Name"}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        payable: {type: array, items: {$ref: "#/components/schemas/PayLine"}}
+    PayLine:
+      type: object
+      description: One payable amount from one source, at one site and in one job.
+      required: [amount, source]
+      properties:
+        amount: {type: string, description: "A column of the payroll export, such as `overtime_hours:1.5`.", example: regular_hours}
+        source: {type: string, description: "`day`, `adjustment`, `payout`, `bank` or `settled`. Later releases may add more."}
+        site: {type: string}
+        job: {type: string}
+        seconds: {type: integer, description: "Not multiplied, and negative if the line takes something back."}
+        days: {type: number, description: "In place of `seconds`, for a payout in days."}
     RetentionChange:
       type: object
       properties:

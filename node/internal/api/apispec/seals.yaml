@@ -306,6 +306,7 @@ components:
         sealed_at: {type: string, format: date-time}
         by: {type: string, description: Who closed or reopened the period.}
         people: {type: integer, description: "Of a closing, or a reopening that interrupts one: how many statements directly precede it."}
+        covers_pay: {type: boolean, description: "Of a closing and its statements: everyone whom the run pays has a statement with `pay`."}
         hidden:
           type: array
           description: For each disclosure, the SHA-256 of its `of`, `salt` and `value`, joined by line feeds.
@@ -383,6 +384,27 @@ components:
                     state: {type: string}
               hours: {$ref: "#/components/schemas/SealedHours"}
         totals: {$ref: "#/components/schemas/SealedHours"}
+        pay: {$ref: "#/components/schemas/SealedPay"}
+    SealedPay:
+      type: object
+      description: >-
+        What the run pays the person. It depends on earlier runs too, so it does not follow from the statement's punches. The kinds
+        of absence and of leave in the amounts are hidden, as in `absence_hours:#001`.
+      properties:
+        list: {type: array, description: The list that the closing has frozen., items: {$ref: "#/components/schemas/PayLine"}}
+        payouts: {type: array, description: The payouts of leave and flexitime., items: {$ref: "#/components/schemas/PayLine"}}
+        bank: {type: array, items: {$ref: "#/components/schemas/BankPayout"}}
+        offsets:
+          type: array
+          description: What the run pays and banks differently from its days and adjustments, because the bank has settled those hours.
+          items:
+            type: object
+            required: [date, work_date]
+            properties:
+              date: {type: string, format: date}
+              work_date: {type: string, format: date}
+              shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
+              banked: {type: array, items: {$ref: "#/components/schemas/Banked"}}
     SealedPlan:
       type: object
       description: What the person was to work in and near the period.

@@ -137,7 +137,7 @@ components:
       example: https://payroll.example.com/punchclock
     WebhookKinds:
       description: >-
-        The kinds of change to deliver, among `day`, `correction`, `decision`, `adjustment`, `period`, `erasure` and
+        The kinds of change to deliver, among `day`, `correction`, `decision`, `adjustment`, `pay`, `period`, `erasure` and
         `retention`, and the kinds of notice, such as `notice.clock_in_reminder`. Later releases may offer more.
       type: array
       minItems: 1

@@ -78,10 +78,6 @@ func TestBankedOvertimeAcrossClosedRuns(t *testing.T) {
 	s.closeDays("first", -65, -41, true)
 	s.closeDays("second", -40, -21, true)
 	s.wantBank("after the expiry", 0)
-	for _, rule := range []string{`{"months":1}`, `{"months":1,"working_days":{"ratio":3},"rest_days":{"ratio":3}}`} {
-		backDated := strings.Replace(s.bankRule(rule), `{"zone"`, `{"effective_from":"<-62>","zone"`, 1)
-		s.wantFormVerdict(s.Token, backDated, "409 effective_from")
-	}
 	s.given(strings.Replace(s.bankRule(`{"months":2,"working_days":{"ratio":1.5},"rest_days":{"ratio":1.5}}`), `{"zone"`, `{"effective_from":"<-59>","zone"`, 1))
 
 	s.Post("/v1/corrections", object{"id": IDAt(s.Now), "employee": "ben", "op": "retime", "target": out, "at": s.At(12, 0).AddDate(0, 0, -60), "reason": "Left at noon"})

@@ -32,7 +32,7 @@ func TestCollisionsAreRefused(t *testing.T) {
 				s.WorkedHours("max", 2, 8)
 				if c == hire("zelda") {
 					s.given("employees employee,name,active_to zelda,Zelda,<-60>")
-					s.Run("employee", "erase", s.Company, "zelda", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+					s.Run("employee", "erase", s.Company, "zelda", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 				}
 				return s
 			}, func(s *Shop, e entry) {

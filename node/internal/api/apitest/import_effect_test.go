@@ -214,7 +214,7 @@ func TestErasureRemovesTheRecordsOfImports(t *testing.T) {
 		t.Fatalf("the records are of %s, want all three ids", got)
 	}
 	s.Post("/v1/roster/employees", object{"employee": "anna", "active_to": s.DateIn(-3)})
-	s.Run("employee", "erase", s.Company, "anna", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "anna", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	if got := recorded(); got != "[{ben}]" {
 		t.Errorf("after the erasure the records are of %s, want only Ben's", got)
 	}

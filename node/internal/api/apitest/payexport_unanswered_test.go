@@ -86,7 +86,7 @@ func TestALayoutMustAnswerForEveryPayableAmount(t *testing.T) {
 	s.wantLayoutExport("layout=own", 200, "ben,8.00,1.00\r\n")
 
 	s.given("employees employee,active_to ben,<-2>")
-	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	s.wantLayoutExport("layout=own", 409, "absence_hours:erased (2.00 hours)")
 	s.wantLayoutExport("layout=own&exclude=absence_hours:erased", 200, ",8.00,0.00\r\n")
 }

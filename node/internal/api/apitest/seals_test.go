@@ -164,7 +164,7 @@ func TestASealedPeriodIsConfirmedAmendedAndErased(t *testing.T) {
 	if rows := s.Run("employee", "export", s.Company, "ana", s.database()); !strings.Contains(rows, `"kind":"amendment"`) {
 		t.Errorf("the export lacks the statements: %s", rows)
 	}
-	s.Run("employee", "erase", s.Company, "ana", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "ana", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	whole, text = s.download(s.Token, "/v1/periods/week/statements")
 	if out := s.wantCommand(0, s.verify(whole), "[34] records, marked as erased", "BEN"); strings.Contains(out, "ANA") || bytes.Contains(text, []byte("oncologist")) {
 		t.Errorf("the erasure has left %s", text)
@@ -305,7 +305,7 @@ func TestABadgeThatChangesHandsIsNoTamperingAndHidesNone(t *testing.T) {
 	s.wantCommand(0, s.check(), "note .* 77"+moved, "note .* ana"+moved, "note .* cem"+moved, "note .* ben: punch .* came with a badge")
 
 	s.given("employees employee,name,active_to ben,BEN,<-2>")
-	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	s.wantCommand(0, s.check(), "note .* ana: punch .* was erased with the holder of its badge")
 
 	s.sql(`DELETE FROM corrections WHERE company_id = $1`)
@@ -364,7 +364,7 @@ func TestRemovingABadgeLineIsANote(t *testing.T) {
 	s.wantCommand(0, s.check(), "note .* ana: punch .* came with a badge")
 
 	s.given("employees employee,name,active_to ben,BEN,<-2>")
-	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "ben", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	s.wantCommand(0, s.check(), "note .* ana: punch .* came with a badge")
 }
 

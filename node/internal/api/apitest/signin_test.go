@@ -108,7 +108,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 		{"left", leave},
 		{"erased", func(id string) {
 			leave(id)
-			s.Run("employee", "erase", s.Company, id, "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+			s.Run("employee", "erase", s.Company, id, "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 			if rows := s.Run("employee", "export", s.Company, id, s.database()); strings.Contains(rows, "credentials") {
 				t.Errorf("the erasure has left %s", rows)
 			}

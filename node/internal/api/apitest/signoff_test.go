@@ -173,7 +173,7 @@ func TestSignOffsAreExportedErasedAndExpired(t *testing.T) {
 	if got := s.Run("employee", "export", s.Company, "ana", migrator); !strings.Contains(got, "sign-off:"+s.DateIn(-10)) {
 		t.Errorf("Ana's export lacks her sign-off: %.2000s", got)
 	}
-	s.Run("employee", "erase", s.Company, "ana", "--reason=Request", migrator)
+	s.Run("employee", "erase", s.Company, "ana", "--reason=Request", "--confirm-owed", migrator)
 	s.Run("retention", "set", s.Company, "13", migrator)
 	s.Run("retention", "apply", s.Company, migrator)
 	s.wantSignOffs("an erasure", signOffs, "ben:signed")

@@ -172,7 +172,7 @@ func TestRatesLeaveWithTheCompanyAndAreErasedWithAPerson(t *testing.T) {
 	db, err := s.Env.OpenAsSuperuser(t.Context(), home)
 	s.must(err)
 	defer db.Close()
-	_, err = db.EraseEmployee(t.Context(), access.Operator("test"), s.Company, "max", "asked for it")
+	_, err = db.EraseEmployee(t.Context(), access.Operator("test"), s.Company, "max", "asked for it", true)
 	s.must(err)
 	if all := exported(); strings.Contains(all, "8642.97") || !strings.Contains(all, "7531.86") {
 		t.Error("after Max's erasure, the export must have Mia's rate, but neither his rate nor its history")

@@ -226,7 +226,7 @@ func TestAnErasureRemovesTheMakerOfAWebhook(t *testing.T) {
 	hookShop{s.Shop, s.SessionOf(s.OwnerCode("ana"))}.addHook("hr", s.Env.ReceiveWebhooks(t, http.NotFoundHandler()), 201)
 	s.Grant(s.owner, "ana", "manager", "", 200)
 	s.PostAs(s.owner, "/v1/roster/employees?rebuild=1", object{"employee": "ana", "name": "ANA", "active_to": s.DateIn(-2)})
-	s.Run("employee", "erase", s.Company, "ana", "--reason=request", "--database-url="+s.Env.DatabaseURL(home))
+	s.Run("employee", "erase", s.Company, "ana", "--reason=request", "--confirm-owed", "--database-url="+s.Env.DatabaseURL(home))
 	if got := s.hook("hr"); got.MadeBy != "" || got.MadeByName != "" {
 		t.Errorf("got %+v, want no maker", got)
 	}

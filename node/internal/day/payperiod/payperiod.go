@@ -3,6 +3,7 @@
 package payperiod
 
 import (
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -30,6 +31,18 @@ func (p *Period) Validate() error {
 		return punch.InvalidField("to", "must lie within %d days of from", Longest)
 	}
 	return nil
+}
+
+// AllClosed reports whether all these dates lie in closed periods, whose hours no fold changes.
+func AllClosed(periods []Period, from, to attendance.Date) bool {
+	for from <= to {
+		i := slices.IndexFunc(periods, func(p Period) bool { return p.Closed && p.From <= from && from <= p.To })
+		if i < 0 {
+			return false
+		}
+		from = periods[i].To + 1
+	}
+	return true
 }
 
 // Longest is a year with a day to spare. A longer span is a mistake in typing.

@@ -60,23 +60,19 @@ func (s *Summary) Amounts() map[string]int64 {
 	return all
 }
 
-// AmountsOfShare is like Amounts for the work at one site, in one job and at one rate.
-func AmountsOfShare(s attendance.Share) map[string]int64 {
-	all := map[string]int64{WorkedHours: s.RoundedSeconds, UnroundedHours: s.Seconds}
+// AmountOfShare returns the name of the amount that pays some work.
+func AmountOfShare(s attendance.Share) string {
 	switch {
 	case !s.Overtime:
-		all[RegularHours] = s.RoundedSeconds
+		return RegularHours
 	case s.Multiplier == 0:
-		all[OvertimeHours] = s.RoundedSeconds
-		all[OtherOvertime] = s.RoundedSeconds
+		return OtherOvertime
 	default:
-		all[OvertimeHours] = s.RoundedSeconds
-		all[OvertimeAt(s.Multiplier)] = s.RoundedSeconds
+		return OvertimeAt(s.Multiplier)
 	}
-	return all
 }
 
-// AmountsOfBanked is like AmountsOfShare for banked overtime.
+// AmountsOfBanked is like Amounts for banked overtime at one site and in one job.
 func AmountsOfBanked(b attendance.Banked) map[string]int64 {
 	return map[string]int64{WorkedHours: b.RoundedSeconds, UnroundedHours: b.Seconds, BankedHours: b.RoundedSeconds, TimeOffEarned: b.TimeOffSeconds}
 }

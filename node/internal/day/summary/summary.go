@@ -113,11 +113,12 @@ func (s *Summary) PayBeyond(before *Summary) Summary {
 		AbsenceTotals: attendance.SubtractAbsences(s.AbsenceTotals, before.AbsenceTotals),
 		OvertimeRates: attendance.SubtractOvertime(s.OvertimeRates, before.OvertimeRates),
 		Shares:        attendance.SubtractShares(s.Shares, before.Shares),
-		Banking:       subtractBanked(s.Banking, before.Banking),
+		Banking:       SubtractBanked(s.Banking, before.Banking),
 	})
 }
 
-func subtractBanked(a, b []attendance.Banked) []attendance.Banked {
+// SubtractBanked returns a minus b, in the form of attendance.AddBanked.
+func SubtractBanked(a, b []attendance.Banked) []attendance.Banked {
 	b = slices.Clone(b)
 	for i := range b {
 		b[i].Seconds = -b[i].Seconds
@@ -177,6 +178,21 @@ func (s *Summary) Overtime() int64 { return s.OvertimeDailyRounded + s.OvertimeW
 
 // Regular returns the rounded work that is no overtime.
 func (s *Summary) Regular() int64 { return s.WorkedRounded - s.Overtime() - s.BankedRounded }
+
+// PaidShares returns the rounded work that is paid, by site, job and rate. The hours that Shares does not divide have neither a site
+// nor a job.
+func (s *Summary) PaidShares() []attendance.Share {
+	all := []attendance.Share{{RoundedSeconds: s.Regular()}, {Overtime: true, RoundedSeconds: s.Overtime()}}
+	for _, r := range s.OvertimeRates {
+		all = append(all, attendance.Share{Overtime: true, Multiplier: r.Multiplier, RoundedSeconds: r.RoundedSeconds})
+		all[1].RoundedSeconds -= r.RoundedSeconds
+	}
+	for _, share := range s.Shares {
+		share.Seconds = 0
+		all = append(all, share, attendance.Share{Overtime: share.Overtime, Multiplier: share.Multiplier, RoundedSeconds: -share.RoundedSeconds})
+	}
+	return attendance.AddShares(nil, all)
+}
 
 // TimeOffEarned returns the time off that the banked overtime gives.
 func (s *Summary) TimeOffEarned() (seconds int64) {

@@ -24,7 +24,7 @@ const (
 )
 
 // Kinds are the kinds of change that a webhook can ask for.
-var Kinds = []string{"day", "correction", "decision", "adjustment", "period", "erasure", "retention"}
+var Kinds = []string{"day", "correction", "decision", "adjustment", "pay", "period", "erasure", "retention"}
 
 // NoticePrefix begins the kinds of notices, which package notify sends. They are not in the feed.
 const NoticePrefix = "notice."

@@ -25,6 +25,10 @@ type Origin struct {
 	Job        string          `json:"job,omitempty"`
 }
 
+func originOf(date attendance.Date, b attendance.Banked) Origin {
+	return Origin{date, Expiry(date, b.Months), b.Multiplier, b.Ratio, b.Site, b.Job}
+}
+
 // compare puts the oldest work first. Within a date the lowest rate is used up first, which is the better order for the employee.
 func (o Origin) compare(other Origin) int {
 	return cmp.Or(cmp.Compare(o.Date, other.Date), cmp.Compare(o.Expires, other.Expires), cmp.Compare(o.Multiplier, other.Multiplier),
@@ -77,23 +81,26 @@ type Payout struct {
 	Seconds int64 `json:"seconds"`
 }
 
-// Pay returns what payouts add to the pay of a run: their hours as overtime, at their rates.
-func Pay(payouts []Payout) (s summary.Summary) {
-	for i := range payouts {
-		p := &payouts[i]
-		s.OvertimeDailyRounded += p.Seconds
-		if p.Of.Multiplier != 0 {
-			s.OvertimeRates = attendance.AddOvertime(s.OvertimeRates, []attendance.OvertimeRate{{Multiplier: p.Of.Multiplier, RoundedSeconds: p.Seconds}})
-		}
-	}
-	return s
+// Share returns the work that a payout pays.
+func (p *Payout) Share() attendance.Share {
+	return attendance.Share{Site: p.Of.Site, Job: p.Of.Job, Overtime: true, Multiplier: p.Of.Multiplier, RoundedSeconds: p.Seconds}
 }
 
 // Paid is the record of what one closed run has paid out to a person.
 type Paid struct {
 	From    attendance.Date `json:"date"` // the run's first date, by which retention deletes the record
 	Payouts []Payout        `json:"payouts"`
+	Offsets []Offset        `json:"offsets,omitempty"`
 }
+
+// Keep removes the payouts and offsets whose dates are not wanted.
+func (p *Paid) Keep(wanted func(attendance.Date) bool) {
+	p.Payouts = slices.DeleteFunc(slices.Clone(p.Payouts), func(x Payout) bool { return !wanted(x.Date) })
+	p.Offsets = slices.DeleteFunc(slices.Clone(p.Offsets), func(x Offset) bool { return !wanted(x.Date) })
+}
+
+// IsEmpty reports whether there is nothing to record.
+func (p *Paid) IsEmpty() bool { return len(p.Payouts)+len(p.Offsets) == 0 }
 
 // movement is a stored day or an adjustment.
 type movement struct {
@@ -101,6 +108,10 @@ type movement struct {
 	bookedOn attendance.Date // zero for a day
 	banked   []attendance.Banked
 	taken    int64
+	// absent says that the day, as it then is, lists time off for overtime, even if that costs no hours.
+	absent  bool
+	settled bool            // the movement keeps settled hours in the account
+	before  summary.Summary // the day before an adjustment that takes banked hours from it
 }
 
 // Account has all that one person's bank depends on.
@@ -110,40 +121,89 @@ type Account struct {
 	// Opening is the state that retention has stored. Start is the same, or a later subtotal.
 	Opening, Start State
 
+	// First is the date from which time off is charged to the account, unless it has hours from before.
+	First attendance.Date
+
 	Entries []ledger.Entry // of any kind of account
-	Paid    []Payout       // by closed runs
-	Closed  []ledger.Dates // the closed periods, in order
+	// Paid and PaidOffsets are the records of closed runs.
+	Paid        []Payout
+	PaidOffsets []Offset
+	Settled     []Settled
+	Closed      []ledger.Dates // the closed periods, in order
 	// LastDays are those of the person's employments, in order. An employment without an end has attendance.MaxDate.
 	LastDays []attendance.Date
 
 	days, adjustments []movement
+	versions          map[attendance.Date][]version // of the dates in Settled
+}
+
+// stored has the members of a day or an adjustment that an account reads.
+type stored struct {
+	Banked   []attendance.Banked       `json:"banked"`
+	Totals   []attendance.AbsenceTotal `json:"absence_totals"`
+	Absences []attendance.Absence      `json:"absences"`
+}
+
+func (s *stored) movement(date attendance.Date) movement {
+	sum := summary.OfPay(attendance.Period{AbsenceTotals: s.Totals})
+	absent := slices.ContainsFunc(s.Absences, func(a attendance.Absence) bool { return a.Kind == attendance.BankedOvertime })
+	return movement{date: date, banked: s.Banked, taken: sum.TimeOffTaken(), absent: absent}
 }
 
 // AddDay adds a stored day.
 func (a *Account) AddDay(date attendance.Date, document []byte) error {
-	m, err := movementOf(date, document)
-	a.days = append(a.days, m)
+	var day stored
+	err := json.Unmarshal(document, &day)
+	a.days = append(a.days, day.movement(date))
 	return err
 }
 
 // AddAdjustment adds a stored adjustment of a work date.
 func (a *Account) AddAdjustment(date attendance.Date, document []byte) error {
-	m, err := movementOf(date, document)
+	var adjustment struct {
+		stored
+		BookedOn attendance.Date `json:"booked_on"`
+		Worked   int64           `json:"worked_rounded_seconds"`
+		Day      attendance.Day  `json:"day"`
+	}
+	err := json.Unmarshal(document, &adjustment)
+	adjustment.Absences = adjustment.Day.Absences
+	m := adjustment.movement(date)
+	m.bookedOn = adjustment.BookedOn
+	if losesHours(m.banked) {
+		m.before.Banking = summary.SubtractBanked(adjustment.Day.Banked, m.banked)
+		m.before.WorkedRounded = summary.OfDay(&adjustment.Day).WorkedRounded - adjustment.Worked
+		for _, b := range m.before.Banking {
+			m.before.BankedRounded += b.RoundedSeconds
+		}
+	}
 	if len(m.banked) > 0 || m.taken != 0 {
 		a.adjustments = append(a.adjustments, m)
 	}
 	return err
 }
 
-func movementOf(date attendance.Date, document []byte) (movement, error) {
-	var stored struct {
-		Banked   []attendance.Banked       `json:"banked"`
-		Absences []attendance.AbsenceTotal `json:"absence_totals"`
-		BookedOn attendance.Date           `json:"booked_on"`
+// opensOn returns the first date on which time off is charged. Time off from before was earned and settled elsewhere. Hours from
+// before the bank's first date open the account earlier, so that moving that date cannot give back what was taken for them.
+func (a *Account) opensOn() attendance.Date {
+	first := a.First
+	if len(a.Opening.Amounts) > 0 || a.Opening.Debt > 0 {
+		first = min(first, a.Opening.From)
 	}
-	err := json.Unmarshal(document, &stored)
-	sum := summary.OfPay(attendance.Period{AbsenceTotals: stored.Absences})
-	return movement{date, stored.BookedOn, stored.Banked, sum.TimeOffTaken()}, err
+	for i := range a.Entries {
+		if e := &a.Entries[i]; e.Kind == attendance.BankedOvertime {
+			first = min(first, e.Date)
+		}
+	}
+	for _, m := range a.adjustments {
+		if len(m.banked) > 0 {
+			first = min(first, m.date)
+		}
+	}
+	for _, s := range a.Settled {
+		first = min(first, s.WorkDate)
+	}
+	return first
 }
 
 // Use is time off that no stored day has yet.
@@ -160,6 +220,31 @@ func (a *Account) With(uses []Use) *Account {
 		other.days = append(other.days, movement{date: u.Date, taken: u.Seconds})
 	}
 	return &other
+}
+
+// Booked returns a copy of the account that follows the time off as it is booked from a date on. A stored day may be waiting for its
+// fold, and a later date has none. A day that already lists its time off keeps its figure, because work may cover a part of it.
+func (a *Account) Booked(uses []Use, from attendance.Date) *Account {
+	taken := make(map[attendance.Date]int64)
+	absent := make(map[attendance.Date]bool)
+	for _, m := range slices.Concat(a.days, a.adjustments) {
+		taken[m.date] += m.taken
+		absent[m.date] = m.absent
+	}
+	var differences []Use
+	for _, u := range uses {
+		if absent[u.Date] {
+			delete(taken, u.Date)
+		} else {
+			differences = append(differences, u)
+		}
+	}
+	for date, seconds := range taken {
+		if date >= from && seconds != 0 {
+			differences = append(differences, Use{date, -seconds})
+		}
+	}
+	return a.With(differences)
 }
 
 // FirstOpen returns the first date from a date on that no closed period contains. The periods must be in order.

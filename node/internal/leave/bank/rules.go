@@ -11,13 +11,38 @@ import (
 )
 
 // Exists reports whether any version of a company's settings has a bank, for the company or for one of its sites. The accounts
-// then exist on all dates, because hours stay in them after the company has stopped banking.
+// then never end, because hours stay in them after the company has stopped banking.
 func Exists(versions []attendance.Settings) bool {
 	hasBank := func(pay *attendance.PayRules) bool { return pay != nil && pay.OvertimeBank != nil }
 	siteHasBank := func(site attendance.Site) bool { return hasBank(site.Pay) }
 	return slices.ContainsFunc(versions, func(s attendance.Settings) bool {
 		return hasBank(s.Pay) || (s.Workplace != nil && slices.ContainsFunc(s.Workplace.Sites, siteHasBank))
 	})
+}
+
+// FirstDate returns the first date on which a person with these postings has a bank. If she never has one, it returns the company's
+// first, so that her time off still shows as a debt. The versions must be in order, and one of them must have a bank.
+func FirstDate(versions []attendance.Settings, postings []attendance.Posting) attendance.Date {
+	company := attendance.MaxDate
+	for i := range versions {
+		from := attendance.MinDate // the first version also applies before its date
+		if i > 0 {
+			from = versions[i].EffectiveFrom
+		}
+		if Exists(versions[i : i+1]) {
+			company = min(company, from)
+		}
+		if RuleAt(&versions[i], attendance.PostingOn(postings, from).Site) != nil {
+			return from
+		}
+		for _, p := range postings {
+			within := p.From > from && (i == len(versions)-1 || p.From < versions[i+1].EffectiveFrom)
+			if within && RuleAt(&versions[i], p.Site) != nil {
+				return p.From
+			}
+		}
+	}
+	return company
 }
 
 // RuleAt returns the bank of a site, or nil if it has none.

@@ -39,6 +39,8 @@ type Line struct {
 	Reason  string          `json:"reason,omitempty"`
 	// BookedOn is the date from which a pay run has a correction of a closed day.
 	BookedOn attendance.Date `json:"booked_on,omitzero"`
+	// Settled marks hours that stay in the account after a change of their day, because they had been used.
+	Settled bool `json:"settled,omitzero"`
 }
 
 // events is what happens to an account on one date.
@@ -54,13 +56,19 @@ type replay struct {
 	Statement
 	from attendance.Date // the first date of the statement
 	now  attendance.Date // the latest date that has been applied
+	// used is the time off of each amount that was taken, or paid out by a closed run.
+	used map[Origin]int64
 }
 
 // Statement returns the account from one date to another, including the payouts of the last. If from is before the account's
 // start, the statement begins there, but has the payouts that closed runs have recorded for the earlier dates.
 func (a *Account) Statement(from, to attendance.Date) Statement {
-	r := replay{
-		Account: a, from: from,
+	return a.replay(from, to).Statement
+}
+
+func (a *Account) replay(from, to attendance.Date) *replay {
+	r := &replay{
+		Account: a, from: from, used: make(map[Origin]int64),
 		End: State{Amounts: slices.Clone(a.Start.Amounts), Debt: a.Start.Debt},
 	}
 	r.Balance = r.End.balance()
@@ -80,7 +88,7 @@ func (a *Account) Statement(from, to attendance.Date) Statement {
 	r.End.From = to + 1
 	r.Amounts = append(r.Amounts, r.End.Amounts...)
 	slices.SortFunc(r.Amounts, func(x, y Amount) int { return x.compare(y.Origin) })
-	return r.Statement
+	return r
 }
 
 // events returns what happens from the account's start until a date.
@@ -95,7 +103,11 @@ func (a *Account) events(to attendance.Date) map[attendance.Date]*events {
 		}
 		return byDate[date]
 	}
-	for _, m := range slices.Concat(a.days, a.adjustments) {
+	opensOn := a.opensOn()
+	for _, m := range slices.Concat(a.days, a.adjustments, a.kept()) {
+		if m.date < opensOn {
+			m.taken = 0
+		}
 		on(m.date).movements = append(on(m.date).movements, m)
 	}
 	recorded := make(map[attendance.ID]bool)
@@ -128,10 +140,10 @@ func (r *replay) apply(date attendance.Date, e *events) {
 		for _, b := range m.banked {
 			earned += b.TimeOffSeconds
 		}
-		r.note(Line{Date: date, Type: ledger.Day, Seconds: earned, BookedOn: m.bookedOn})
+		r.note(Line{Date: date, Type: ledger.Day, Seconds: earned, BookedOn: m.bookedOn, Settled: m.settled})
 	}
 	for _, b := range banked {
-		r.add(Origin{date, Expiry(date, b.Months), b.Multiplier, b.Ratio, b.Site, b.Job}, b.TimeOffSeconds)
+		r.add(originOf(date, b), b.TimeOffSeconds)
 	}
 	for _, entry := range e.entries {
 		if entry.Type == ledger.Manual {
@@ -144,7 +156,10 @@ func (r *replay) apply(date attendance.Date, e *events) {
 		r.note(Line{Date: date, Type: ledger.Use, Seconds: -m.taken, BookedOn: m.bookedOn})
 		r.End.Debt += m.taken
 	}
-	r.End.Debt = r.draw(r.End.Debt, r.usableOn(date), func(a *Amount, seconds int64) { a.Taken += seconds })
+	r.End.Debt = r.draw(r.End.Debt, r.usableOn(date), func(a *Amount, seconds int64) {
+		a.Taken += seconds
+		r.used[a.Origin] += seconds
+	})
 
 	for i := range e.paid {
 		r.applyRecorded(&e.paid[i])
@@ -210,7 +225,10 @@ func (r *replay) applyRecorded(p *Payout) {
 		func(a *Amount) bool { return a.Date == p.Of.Date },
 		r.usableOn(p.Date),
 	} {
-		left = r.draw(left, fits, func(a *Amount, seconds int64) { a.PaidOut += seconds })
+		left = r.draw(left, fits, func(a *Amount, seconds int64) {
+			a.PaidOut += seconds
+			r.used[a.Origin] += seconds
+		})
 	}
 	r.End.Debt += left
 	r.notePayout(p)

@@ -41,7 +41,13 @@ func (a *Account) Basis(date attendance.Date, periods []payperiod.Period) (strin
 			adjustments++
 		}
 	}
-	return ledger.Basis(date, a.Opening, closed, entries, paid, adjustments, a.LastDays)
+	var kept [][]attendance.Banked
+	for _, m := range a.kept() {
+		if m.date < date {
+			kept = append(kept, m.banked)
+		}
+	}
+	return ledger.Basis(date, a.Opening, closed, entries, paid, adjustments, a.LastDays, kept, min(a.opensOn(), date))
 }
 
 // Subtotal returns the account's subtotal at the start of a date. Its Basis is empty if an amount is then kept for a later run's
@@ -79,9 +85,10 @@ type Query struct {
 	// The accounts can give statements from the date From on, and have their days until To.
 	From, To attendance.Date
 	Today    attendance.Date
-	// OnlyPayouts says that the caller needs no balance, so the days can be left out if closed runs have all the dates.
-	OnlyPayouts bool
 }
 
 // PageSize bounds the accounts that one transaction reads, because an account without a subtotal has years of days.
 const PageSize = 100
+
+// Reach is how many days back a payout is taken to depend on open dates. Hours expire after three years at the latest.
+const Reach attendance.Date = 3*366 + 31

@@ -16,6 +16,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/testkit"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -381,7 +382,10 @@ func (r *run) costReport(all prices, sealed map[*person][]attendance.Day, from, 
 			}
 			w.Days = append(w.Days, board.StoredDay{Day: day})
 		}
-		w.Payouts = account.Statement(e.From, e.To).Payouts
+		paid := payable.Run{People: map[string]payable.Beside{p.id: {Bank: account.Statement(e.From, e.To).Payouts}}}
+		var err error
+		w.List, err = paid.List(w.Person, e.From, e.To)
+		must(r.t, err)
 		must(r.t, e.Add(w, r.nativeRules()))
 	}
 	return e.Report()

@@ -231,7 +231,7 @@ func (l *life) erase() {
 	p := l.people[i]
 	l.dismiss(p)
 	l.tell("%s is erased", p.id)
-	_, err := l.asSuperuser.EraseEmployee(l.t.Context(), access.Operator("test"), l.shop.Company, p.id, "on request")
+	_, err := l.asSuperuser.EraseEmployee(l.t.Context(), access.Operator("test"), l.shop.Company, p.id, "on request", true)
 	must(l.t, err)
 	l.removed = true
 	l.people = slices.Delete(l.people, i, i+1)

@@ -36,9 +36,9 @@ const lineTypes: Record<string, string> = { day: "accrual", expiry: "expiry_paid
 
 const linesOf = (account: Schemas["BankAccount"]): Lines => ({
   unit: "seconds",
-  entries: account.lines?.map(({ type, seconds, balance_seconds, booked_on, ...rest }) => ({
+  entries: account.lines?.map(({ type, seconds, balance_seconds, booked_on, settled, ...rest }) => ({
     ...rest,
-    type: lineTypes[type] ?? type,
+    type: settled ? "settled" : (lineTypes[type] ?? type),
     amount: seconds,
     balance: balance_seconds,
     ...(booked_on && { booked_on, work_date: rest.date }),

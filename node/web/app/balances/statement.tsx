@@ -36,6 +36,13 @@ export const line = texts({
   in_lieu: ["Time off in lieu", "Freizeitausgleich", "Descanso compensatorio", "إجازة تعويضية", "调休"],
   payout: ["Payout", "Auszahlung", "Pago", "صرف نقدي", "折现"],
   expiry: ["Expired", "Verfallen", "Caducado", "منتهي الصلاحية", "已过期"],
+  settled: [
+    "Stays banked, because it was already used",
+    "Bleibt angespart, weil schon verbraucht",
+    "Sigue acumulado porque ya se usó",
+    "يبقى مدخرًا لأنه استُخدم بالفعل",
+    "已使用，仍计为调休",
+  ],
   expiry_paid: ["Expired and paid out", "Abgelaufen und ausgezahlt", "Caducado y pagado", "انتهت صلاحيته وصُرف", "到期折算加班费"],
   empty: ["No entries.", "Keine Buchungen.", "No hay movimientos.", "لا توجد قيود.", "暂无记录。"],
   incomplete: [

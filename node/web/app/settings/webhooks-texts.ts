@@ -44,6 +44,13 @@ export const t = texts({
     "补卡审批结果",
   ],
   adjustment: ["Changes after closing", "Änderungen nach dem Abschluss", "Cambios tras el cierre", "التغييرات بعد الإغلاق", "封账后的变更"],
+  pay: [
+    "What a closed run pays",
+    "Was ein abgeschlossener Lauf zahlt",
+    "Lo que paga un periodo cerrado",
+    "ما تدفعه الفترة المغلقة",
+    "已结算周期的应付明细",
+  ],
   period: ["Pay periods", "Abrechnungszeiträume", "Periodos de pago", "فترات الرواتب", "结算周期"],
   erasure: ["Erased people", "Gelöschte Personen", "Personas suprimidas", "الأشخاص الذين مُحيت بياناتهم", "已清除的员工"],
   notice_reminders: ["Reminders to punch", "Erinnerungen ans Stempeln", "Recordatorios de fichaje", "تذكيرات التسجيل", "打卡提醒"],

@@ -14,7 +14,7 @@ import { t } from "./webhooks-texts";
 
 type Webhook = Schemas["Webhook"];
 
-const allKinds = ["day", "correction", "decision", "adjustment", "period", "erasure", "retention"];
+const allKinds = ["day", "correction", "decision", "adjustment", "pay", "period", "erasure", "retention"];
 /** Notices are chosen in groups. A new webhook asks for none. */
 const noticeGroups = {
   notice_reminders: ["start_window_reminder", "clock_in_reminder", "clock_out_reminder"],
