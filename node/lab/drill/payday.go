@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -244,8 +245,10 @@ func until(ctx context.Context, do func() error) error {
 func (p *payday) judge(ctx context.Context, conn *pgx.Conn, books *payroll.Books, from, to string) error {
 	due := make(map[string]int64)
 	for _, payment := range books.Payments {
-		due[payment.Employee] -= payment.Seconds
-		p.Seconds += payment.Seconds
+		if payment.Amount == "regular_hours" || strings.HasPrefix(payment.Amount, "overtime_hours:") {
+			due[payment.Employee] -= payment.Seconds
+			p.Seconds += payment.Seconds
+		}
 	}
 	p.Paid = len(due)
 	rows, err := conn.Query(ctx, `SELECT employee_id, document FROM days

@@ -1,6 +1,7 @@
 package payroll
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -43,7 +44,8 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	for next := 0; ctx.Err() == nil; {
-		changes, err := c.ask(ctx, c.Endpoint[next%len(c.Endpoint)], books.Last)
+		endpoint := c.Endpoint[next%len(c.Endpoint)]
+		changes, err := c.ask(ctx, endpoint, books.Last)
 		if err != nil && ctx.Err() != nil {
 			return nil //nolint:nilerr // the consumer was interrupted while it waited, which is how it normally ends
 		}
@@ -62,8 +64,9 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 		}
 		paid := len(books.Payments)
 		unnamed := len(books.Unnamed)
+		export := func(from, to string) (Lists, error) { return c.export(ctx, endpoint, from, to) }
 		for i := range changes {
-			if err := books.take(&changes[i]); err != nil {
+			if err := books.take(&changes[i], export); err != nil {
 				return err
 			}
 		}
@@ -74,10 +77,14 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 			return err
 		}
 		for _, p := range books.Payments[paid:] {
-			fmt.Fprintf(out, "change %d: %s gets %d seconds for %s\n", p.Change, p.Employee, p.Seconds, p.Date)
+			quantity := fmt.Sprint(p.Seconds, " seconds")
+			if p.Days != 0 {
+				quantity = fmt.Sprint(p.Days, " days")
+			}
+			fmt.Fprintf(out, "change %d: %s gets %s of %s for %s\n", p.Change, p.Employee, quantity, p.Amount, p.Period)
 		}
 		for _, seq := range books.Unnamed[unnamed:] {
-			fmt.Fprintf(out, "change %d: not paid, because its employee is erased; settle it by hand\n", seq)
+			fmt.Fprintf(out, "change %d: a list is not paid, because its employee is erased; settle it by hand\n", seq)
 		}
 	}
 	return nil
@@ -87,42 +94,71 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 func (c *Consumer) ask(ctx context.Context, endpoint string, after int64) ([]change, error) {
 	ctx, cancel := context.WithTimeout(ctx, silent)
 	defer cancel()
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprintf("%s/v1/changes?after=%d&wait=%s", endpoint, after, wait), nil)
+	var body struct{ Changes []change }
+	err := c.get(ctx, fmt.Sprintf("%s/v1/changes?after=%d&wait=%s", endpoint, after, wait), func(answer *json.Decoder) error { return answer.Decode(&body) })
+	return body.Changes, err
+}
+
+// export returns the lists of some dates from the raw totals. An export without its last line fails with io.EOF.
+func (c *Consumer) export(ctx context.Context, endpoint, from, to string) (Lists, error) {
+	lists := Lists{}
+	return lists, c.get(ctx, fmt.Sprintf("%s/v1/export/totals?format=jsonl&from=%s&to=%s", endpoint, from, to), func(answer *json.Decoder) error {
+		for {
+			var row struct {
+				Employee string
+				Payable  []Line
+				End      *struct{}
+			}
+			if err := answer.Decode(&row); err != nil || row.End != nil {
+				return err
+			}
+			lists[row.Employee] = row.Payable
+		}
+	})
+}
+
+func (c *Consumer) get(ctx context.Context, url string, read func(*json.Decoder) error) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	token, err := os.ReadFile(c.TokenFile) // each time, so that a new token needs no restart
 	if err != nil {
-		return nil, err
+		return err
 	}
 	r.Header.Set("Authorization", "Bearer "+strings.TrimSpace(string(token)))
 	answer, err := http.DefaultClient.Do(r)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer answer.Body.Close() //nolint:errcheck // only read
 	if answer.StatusCode != http.StatusOK {
 		text, _ := io.ReadAll(io.LimitReader(answer.Body, 1000)) // a part is better than nothing
 		if answer.StatusCode == http.StatusConflict {
-			return nil, fmt.Errorf("%w: %s", errLost, text)
+			return fmt.Errorf("%w: %s", errLost, text)
 		}
-		return nil, fmt.Errorf("%s: %s: %s", endpoint, answer.Status, text)
+		return fmt.Errorf("%s: %s: %s", url, answer.Status, text)
 	}
-	var body struct{ Changes []change }
-	return body.Changes, json.NewDecoder(answer.Body).Decode(&body)
+	return read(json.NewDecoder(answer.Body))
 }
 
 // Open reads the books. Without the file they are new, and begin with the first change.
 func Open(path string) (*Books, error) {
-	b := &Books{Days: make(map[string]Day)}
+	b := &Books{Lists: Lists{}, Erased: make(map[string]int64)}
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return b, nil
 	}
-	if err == nil {
-		err = json.Unmarshal(text, b)
+	if err != nil {
+		return nil, err
 	}
-	return b, err
+	// Books in another form would not say what each period has been paid, so the consumer would pay it again.
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(b); err != nil {
+		return nil, fmt.Errorf("%s does not hold the books of this consumer: %w", path, err)
+	}
+	return b, nil
 }
 
 // save replaces the file as a whole, so a crash leaves the old books or the new ones.

@@ -1,126 +1,118 @@
 // Package payroll pays every employee once from the feed of changes, as docs/integrating/payroll-consumer.md explains it. It pays
-// worked seconds, and knows no wages. This file is the consumer to copy; command.go gives it HTTP and a file.
+// hours, and knows no wages. This file is the consumer to copy; command.go gives it HTTP and a file.
 package payroll
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 )
 
 // Books are all that a consumer must remember. They must be stored as a whole, in one transaction.
 type Books struct {
-	Last     int64          // number of the last change that was taken
-	Days     map[string]Day // by date and employee
+	Last     int64 // number of the last change that was taken
+	Lists    Lists // those that wait for their period
 	Payments []Payment
-	Unnamed  []int64 // changes that an erasure renamed before they were read
-	Handled  int64   // after a restore, the changes up to this number are read for the second time
+	Erased   map[string]int64 // the number of each employee's erasure
+	Unnamed  []int64          // closings with a list that an erasure has renamed
+	Handled  int64            // after a restore, the changes up to this number are read for the second time
 }
 
-// Day is a work date of an employee, in seconds.
-type Day struct {
-	Worked, Paid     int64
-	Adjusted, Erased bool
-	SetAside         int64 // what was owed before a restore, until the feed delivers the day again
+// Lists are the lists of one run, by employee.
+type Lists map[string][]Line
+
+// Line is a part of a list. A real consumer may also need its site and job.
+type Line struct {
+	Amount  string
+	Seconds int64
+	Days    float64
 }
 
-// Payment has the key Change, Employee and Date, for a bank that must not pay twice either.
+// Payment has the key Change, Employee and Amount, for a bank that must not pay twice either.
 type Payment struct {
-	Employee, Date  string
-	Change, Seconds int64
+	Change           int64
+	Employee, Period string
+	Line
 }
 
 type change struct {
-	Seq                  int64
-	Kind, Employee, Date string
-	Document             struct {
-		Totals   map[string]int64 // of a day; of an adjustment the difference
-		From, To string           // of a period
-		Closed   bool
-		// Day is the whole day that results from an adjustment.
-		Day struct{ Totals map[string]int64 }
+	Seq            int64
+	Kind, Employee string
+	Document       struct {
+		Period, From, To string
+		Payable          []Line
+		Closed           bool
+		Lists            *int `json:"pay_lists"`
 	}
 }
 
 // rewind prepares the books for reading the feed from the start, after a restore has lost changes that they contain.
-//
-// What was paid is taken from the payments, because the books have dropped the days of erased employees, and the restore
-// may have lost the erasure. Each day then counts as settled until the feed delivers it again, so that nothing is paid for
-// a day that the restore has lost, and nothing is taken back for a day that retention has deleted.
 func (b *Books) rewind() {
-	days := make(map[string]Day)
-	for _, p := range b.Payments {
-		key := p.Date + " " + p.Employee
-		paid := days[key].Paid + p.Seconds
-		days[key] = Day{Worked: paid, Paid: paid}
-	}
-	for key, d := range b.Days {
-		days[key] = Day{Worked: d.Paid, Paid: d.Paid, SetAside: d.SetAside + d.Worked - d.Paid}
-	}
-	b.Days = days
 	b.Handled = max(b.Handled, b.Last)
 	b.Last = 0
+	clear(b.Lists)
 }
 
-// take notes one change. A closing pays what each closed day has now, less what was paid for it.
-func (b *Books) take(c *change) error {
+// take notes one change. export returns the lists of some dates, for a closing whose lists are not all in the feed.
+func (b *Books) take(c *change, export func(from, to string) (Lists, error)) (err error) {
 	if c.Seq != b.Last+1 && (c.Kind != "retention" || c.Seq <= b.Last) { // a retention stands for all changes before it
 		return fmt.Errorf("change %d follows change %d: the books are of another company or database", c.Seq, b.Last)
 	}
-	b.Last = c.Seq
-	key := c.Date + " " + c.Employee
 	doc := &c.Document
-	was := b.Days[key]
-	again := c.Seq <= b.Handled
 	switch {
-	case strings.HasPrefix(c.Employee, "erased-"): // the books may have the same day under the real name
-		if !again {
-			b.Unnamed = append(b.Unnamed, c.Seq)
+	case c.Seq <= b.Handled:
+	case c.Kind == "pay":
+		b.Lists[c.Employee] = doc.Payable
+	case c.Kind == "period" && doc.Closed:
+		lists := b.Lists
+		if doc.Lists == nil || *doc.Lists != len(lists) {
+			if lists, err = export(doc.From, doc.To); err != nil {
+				return err
+			}
 		}
-	case c.Kind == "day":
-		b.Days[key] = Day{Worked: doc.Totals["worked_seconds"], Paid: was.Paid}
-	case c.Kind == "adjustment" && b.Handled > 0: // after a restore, the books may lack the day that the difference refers to
-		b.Days[key] = Day{Worked: doc.Day.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
-	case c.Kind == "adjustment":
-		b.Days[key] = Day{Worked: was.Worked + doc.Totals["worked_seconds"], Paid: was.Paid, Adjusted: true}
-	case c.Kind == "period" && doc.Closed && !again:
-		b.pay(c)
-		b.dropErased()
+		b.pay(c, lists)
+		clear(b.Lists)
 	case c.Kind == "erasure":
-		b.markErased(c.Employee)
-		if !again { // the id may have been used again, and the days of that employment are still to come
-			b.dropErased()
-		}
+		b.Erased[c.Employee] = c.Seq
 	}
+	b.Last = c.Seq
 	return nil
 }
 
-// pay pays what is owed for the days of a period that has closed, and for every adjusted day.
-func (b *Books) pay(closing *change) {
-	for _, key := range slices.Sorted(maps.Keys(b.Days)) {
-		date, employee, _ := strings.Cut(key, " ")
-		d := b.Days[key]
-		inPeriod := closing.Document.From <= date && date <= closing.Document.To
-		if (inPeriod || d.Adjusted) && d.Worked != d.Paid {
-			b.Payments = append(b.Payments, Payment{employee, date, closing.Seq, d.Worked - d.Paid})
-			d.Paid = d.Worked
-			b.Days[key] = d
+// pay pays the lists of a closing, less what earlier closings of the same period have paid.
+func (b *Books) pay(closing *change, lists Lists) {
+	type key struct{ employee, amount string }
+	due := make(map[key]Line)
+	add := func(employee string, l Line, sign int64) {
+		k := key{employee, l.Amount}
+		days := math.Round((due[k].Days+float64(sign)*l.Days)*1e6) / 1e6
+		due[k] = Line{l.Amount, due[k].Seconds + sign*l.Seconds, days}
+	}
+	for employee, lines := range lists {
+		for _, l := range lines {
+			add(employee, l, 1)
 		}
 	}
-}
-
-// markErased notes an erasure in the employee's days. The feed no longer has these days under her id, so what rewind has
-// set aside is owed again, at the next closing.
-func (b *Books) markErased(employee string) {
-	for key, d := range b.Days {
-		if _, whose, _ := strings.Cut(key, " "); whose == employee {
-			b.Days[key] = Day{Worked: d.Worked + d.SetAside, Paid: d.Paid, Adjusted: d.Adjusted || d.SetAside != 0, Erased: true}
+	gone := make(map[string]bool) // who was paid for this period, and has been erased since
+	for _, p := range b.Payments {
+		if p.Period == closing.Document.Period {
+			add(p.Employee, p.Line, -1)
+			gone[p.Employee] = gone[p.Employee] || p.Change < b.Erased[p.Employee]
 		}
 	}
-}
-
-// dropErased deletes the days of erased employees for which nothing is owed.
-func (b *Books) dropErased() {
-	maps.DeleteFunc(b.Days, func(_ string, d Day) bool { return d.Erased && d.Worked == d.Paid })
+	inOrder := func(x, y key) int {
+		return cmp.Or(cmp.Compare(x.employee, y.employee), cmp.Compare(x.amount, y.amount))
+	}
+	for _, k := range slices.SortedFunc(maps.Keys(due), inOrder) {
+		switch l := due[k]; {
+		case gone[k.employee], l.Seconds == 0 && l.Days == 0:
+		case !strings.HasPrefix(k.employee, "erased-"):
+			b.Payments = append(b.Payments, Payment{closing.Seq, k.employee, closing.Document.Period, l})
+		case !slices.Contains(b.Unnamed, closing.Seq):
+			b.Unnamed = append(b.Unnamed, closing.Seq)
+		}
+	}
 }

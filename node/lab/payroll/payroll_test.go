@@ -17,27 +17,40 @@ import (
 	"testing"
 )
 
+func list(employee string, seconds int) string {
+	return fmt.Sprintf(`"kind":"pay","employee":%q,"document":{"payable":[{"amount":"regular_hours","source":"day","seconds":%d}]}`, employee, seconds)
+}
+
+func closing(period string, lists int) string {
+	return fmt.Sprintf(`"kind":"period","document":{"period":%q,"closed":true,"pay_lists":%d}`, period, lists)
+}
+
+func regular(change int64, employee, period string, seconds int64) Payment {
+	return Payment{change, employee, period, Line{Amount: "regular_hours", Seconds: seconds}}
+}
+
 // changes are those of a company, as the feed sends them. Each line is one change.
 var changes = []string{
 	`"kind":"day","employee":"anna","date":"2026-11-02","document":{"totals":{"worked_seconds":3600}}`,
-	`"kind":"day","employee":"anna","date":"2026-11-02","document":{"totals":{"worked_seconds":7200}}`, // replaces the first
-	`"kind":"day","employee":"ben","date":"2026-11-30","document":{"totals":{"worked_seconds":100}}`,
-	`"kind":"day","employee":"anna","date":"2026-12-01","document":{"totals":{"worked_seconds":50}}`,
-	`"kind":"correction","employee":"anna","date":"2026-12-01","document":{"op":"void"}`,
-	`"kind":"period","document":{"period":"2026-11","from":"2026-11-01","to":"2026-11-30","closed":true}`,
-	`"kind":"adjustment","employee":"anna","date":"2026-11-02","document":{"totals":{"worked_seconds":-1200},"day":{"totals":{"worked_seconds":6000}}}`,
-	`"kind":"adjustment","employee":"cleo","date":"2026-11-03","document":{"totals":{"worked_seconds":10},"day":{"totals":{"worked_seconds":10}}}`,
-	`"kind":"period","document":{"period":"2026-12","from":"2026-12-01","to":"2026-12-31","closed":true}`,
-	`"kind":"period","document":{"period":"2026-12","from":"2026-12-01","to":"2026-12-31","closed":false}`,
-	`"kind":"day","employee":"ben","date":"2026-12-02","document":{"totals":{"worked_seconds":7}}`,
-	`"kind":"period","document":{"period":"2026-12","from":"2026-12-01","to":"2026-12-31","closed":true}`,
+	`"kind":"pay","employee":"anna","document":{"payable":[{"amount":"payout_days:leave","source":"payout","days":1.5},` +
+		`{"amount":"regular_hours","source":"adjustment","seconds":-1200},{"amount":"regular_hours","source":"day","seconds":7200}]}`,
+	list("ben", 100),
+	closing("nov", 2),
+	list("anna", 50),
+	list("cleo", 10),
+	closing("dec", 2),
+	`"kind":"period","document":{"period":"dec","closed":false}`,
+	list("anna", 57),
+	closing("dec", 1),
+	`"kind":"period","document":{"period":"jan","from":"2027-01-01","to":"2027-01-31","closed":true}`,
+	`"kind":"a later kind"`,
 }
 
 var want = []Payment{
-	{"anna", "2026-11-02", 6, 7200}, {"ben", "2026-11-30", 6, 100}, // November
-	{"anna", "2026-11-02", 9, -1200}, {"cleo", "2026-11-03", 9, 10}, // what November has become
-	{"anna", "2026-12-01", 9, 50},
-	{"ben", "2026-12-02", 12, 7}, // the second closing pays what is new
+	{4, "anna", "nov", Line{Amount: "payout_days:leave", Days: 1.5}}, regular(4, "anna", "nov", 6000), regular(4, "ben", "nov", 100),
+	regular(7, "anna", "dec", 50), regular(7, "cleo", "dec", 10),
+	regular(10, "anna", "dec", 7), regular(10, "cleo", "dec", -10), // the second closing pays the difference
+	regular(11, "ben", "jan", 3), // from the export
 }
 
 // serve answers like a node, two changes at a time. It calls end with the answer after so many, which the consumer may
@@ -46,6 +59,10 @@ func serve(t *testing.T, answers int, end func()) *httptest.Server {
 	t.Helper()
 	var given atomic.Int64
 	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.RequestURI() == "/v1/export/totals?format=jsonl&from=2027-01-01&to=2027-01-31" {
+			fmt.Fprintln(w, `{"employee":"ben","payable":[{"amount":"regular_hours","seconds":3}]}`+"\n"+`{"end":{"rows":1}}`)
+			return
+		}
 		after, err := strconv.Atoi(r.FormValue("after"))
 		if err != nil || r.Header.Get("Authorization") != "Bearer secret" {
 			t.Errorf("asked %s with %q", r.URL, r.Header)
@@ -88,111 +105,74 @@ func TestPaysOnce(t *testing.T) {
 	}
 }
 
-func TestOnlyARetentionFollowsAGap(t *testing.T) {
-	c := change{}
-	if err := json.Unmarshal([]byte(`{"seq":7,`+changes[0]+`}`), &c); err != nil {
-		t.Fatal(err)
+func newBooks() *Books { return &Books{Lists: Lists{}, Erased: map[string]int64{}} }
+
+// read takes changes with consecutive numbers. The marker of a restore gets the number 1000.
+func (b *Books) read(t *testing.T, feed ...string) {
+	t.Helper()
+	for _, text := range feed {
+		c := change{Seq: b.Last + 1}
+		if err := errors.Join(json.Unmarshal([]byte("{"+text+"}"), &c), b.take(&c, nil)); err != nil {
+			t.Fatalf("%s was not taken: %v", text, err)
+		}
 	}
-	books := &Books{Last: 5, Days: map[string]Day{}}
-	if err := books.take(&c); err == nil || books.Last != 5 {
+}
+
+func TestOnlyARetentionFollowsAGap(t *testing.T) {
+	books := &Books{Last: 5}
+	if err := books.take(&change{Seq: 7, Kind: "day"}, nil); err == nil || books.Last != 5 {
 		t.Errorf("took change 7 after change 5: %v, now at %d", err, books.Last)
 	}
-	if err := books.take(&change{Seq: 6, Kind: "retention"}); err != nil {
+	if err := books.take(&change{Seq: 6, Kind: "retention"}, nil); err != nil {
 		t.Error(err)
 	}
-	if err := books.take(&change{Seq: 9, Kind: "retention"}); err != nil || books.Last != 9 {
+	if err := books.take(&change{Seq: 9, Kind: "retention"}, nil); err != nil || books.Last != 9 {
 		t.Errorf("a retention after a gap: %v, now at %d", err, books.Last)
 	}
 }
 
+const annaErased = `"kind":"erasure","employee":"anna"`
+
 func TestAnErasedEmployeeIsPaidOnce(t *testing.T) {
-	day, closing, erasure := changes[0], changes[5], `"kind":"erasure","employee":"anna"`
-	renamed := strings.Replace(day, "anna", "erased-5c1d", 1)
-	for unnamed, feed := range [][]string{{day, erasure, closing}, {day, renamed, closing, erasure}} {
-		b := &Books{Days: map[string]Day{}}
-		for _, text := range feed {
-			c := change{Seq: b.Last + 1}
-			if err := json.Unmarshal([]byte("{"+text+"}"), &c); err != nil || b.take(&c) != nil {
-				t.Fatalf("%s was not taken: %v", text, err)
-			}
-		}
-		once := []Payment{{"anna", "2026-11-02", 3, 3600}}
-		if !slices.Equal(b.Payments, once) || len(b.Days) != 0 || len(b.Unnamed) != unnamed {
-			t.Errorf("after %s the books are %+v, want %v, no day and %d unnamed", feed, b, once, unnamed)
-		}
+	b := newBooks()
+	b.read(t, list("anna", 3600), closing("nov", 1), annaErased, list("erased-5c1d", 3600), closing("nov", 1), list("anna", 5), closing("dec", 1))
+	once := []Payment{regular(2, "anna", "nov", 3600), regular(7, "anna", "dec", 5)} // the second is a new employee with the same id
+	if !slices.Equal(b.Payments, once) || !slices.Equal(b.Unnamed, []int64{5}) {
+		t.Errorf("the books are %+v, want %v and an unnamed list in change 5", b, once)
 	}
 }
 
 func TestRecoveryFromARestorePaysNothingTwiceAndTakesNothingBack(t *testing.T) {
-	day := func(seq int64, employee, date string, seconds int) string {
-		return fmt.Sprintf(`"seq":%d,"kind":"day","employee":%q,"date":%q,"document":{"totals":{"worked_seconds":%d}}`,
-			seq, employee, date, seconds)
-	}
-	numbered := func(seq int64, text string) string { return fmt.Sprintf(`"seq":%d,%s`, seq, text) }
-	annaIn7200, november, annaLoses1200, december := changes[1], changes[5], changes[6], changes[8]
-	marker := numbered(1000, `"kind":"retention"`)
-	adjusted := []string{numbered(1, annaIn7200), numbered(2, november), numbered(3, annaLoses1200), numbered(4, december)}
+	const marker = `"seq":1000,"kind":"retention"`
+	anna := list("anna", 7200)
 	for name, c := range map[string]struct {
 		before, after []string
 		want          []Payment // after the restore
 	}{
 		"the closing and the erasure of a leaver are lost": {
-			before: []string{numbered(1, annaIn7200), numbered(2, november), numbered(3, `"kind":"erasure","employee":"anna"`)},
-			after:  []string{numbered(1, annaIn7200), marker, numbered(1001, november)},
+			before: []string{anna, closing("nov", 1), annaErased},
+			after:  []string{marker, anna, closing("nov", 1)},
 		},
-		"retention has deleted an adjusted day": {
-			before: append(adjusted[:4:4], day(5, "ben", "2026-12-02", 7)),
-			after:  []string{numbered(4, `"kind":"retention"`), marker, numbered(1001, december)},
+		"the second of two closings is lost": {
+			before: []string{list("anna", 10), closing("nov", 1), anna, closing("nov", 1)},
+			after:  []string{list("anna", 10), closing("nov", 1), marker, anna, closing("nov", 1)},
 		},
-		"retention has deleted a day but not its adjustment": {
-			before: append(adjusted[:4:4], day(5, "ben", "2026-12-02", 7)),
-			after:  []string{numbered(2, `"kind":"retention"`), adjusted[2], adjusted[3], marker, numbered(1001, december)},
-		},
-		"an unpaid adjustment survives": {
-			before: append(adjusted[:3:3], day(4, "ben", "2026-12-02", 7)),
-			after:  append(adjusted[:3:3], marker, numbered(1001, december)),
-			want:   []Payment{{"anna", "2026-11-02", 1001, -1200}},
+		"a list was waiting for its period": {
+			before: []string{list("ben", 1)},
+			after:  []string{marker, anna, closing("nov", 1)},
+			want:   []Payment{regular(1002, "anna", "nov", 7200)},
 		},
 		"a lost day comes back longer": {
-			before: []string{day(1, "ben", "2026-11-30", 100), numbered(2, november)},
-			after:  []string{marker, day(1001, "ben", "2026-11-30", 150), numbered(1002, november)},
-			want:   []Payment{{"ben", "2026-11-30", 1002, 50}},
-		},
-		"a paid day comes back as an adjustment": {
-			before: []string{day(1, "cleo", "2026-11-03", 10), numbered(2, november)},
-			after:  []string{marker, numbered(1001, november), numbered(1002, changes[7]), numbered(1003, december)},
-		},
-		"a leaver is erased before the consumer recovers": {
-			before: []string{numbered(1, annaIn7200), day(2, "ben", "2026-12-02", 7)},
-			after: []string{
-				day(1, "erased-5c1d", "2026-11-02", 7200), marker, numbered(1001, november),
-				numbered(1002, `"kind":"erasure","employee":"anna"`), numbered(1003, december),
-			},
-			want: []Payment{{"anna", "2026-11-02", 1003, 7200}},
-		},
-		"an erased id is used again": {
-			before: []string{numbered(1, `"kind":"erasure","employee":"anna"`), numbered(2, annaIn7200), numbered(3, november)},
-			after:  []string{numbered(1, `"kind":"erasure","employee":"anna"`), numbered(2, annaIn7200), marker, numbered(1001, november)},
-		},
-		"an erased person is still owed a day": {
-			before: []string{numbered(1, annaIn7200), numbered(2, `"kind":"erasure","employee":"anna"`), day(3, "ben", "2026-12-02", 7)},
-			after:  []string{day(1, "erased-5c1d", "2026-11-02", 7200), numbered(2, `"kind":"erasure","employee":"anna"`), marker, numbered(1001, november)},
-			want:   []Payment{{"anna", "2026-11-02", 1001, 7200}},
+			before: []string{list("ben", 100), closing("nov", 1)},
+			after:  []string{marker, list("ben", 150), closing("nov", 1)},
+			want:   []Payment{regular(1002, "ben", "nov", 50)},
 		},
 	} {
-		b := &Books{Days: map[string]Day{}}
-		read := func(feed []string) {
-			for _, text := range feed {
-				var next change
-				if err := errors.Join(json.Unmarshal([]byte("{"+text+"}"), &next), b.take(&next)); err != nil {
-					t.Fatalf("%s: %s was not taken: %v", name, text, err)
-				}
-			}
-		}
-		read(c.before)
+		b := newBooks()
+		b.read(t, c.before...)
 		paid := len(b.Payments)
 		b.rewind()
-		read(c.after)
+		b.read(t, c.after...)
 		if got := b.Payments[paid:]; !slices.Equal(got, c.want) || len(b.Unnamed) > 0 {
 			t.Errorf("%s: paid %v after the restore with %d unnamed changes, want %v and none", name, got, len(b.Unnamed), c.want)
 		}
@@ -212,7 +192,7 @@ func TestTheConsumerRecoversFromARestoreOnRequest(t *testing.T) {
 	}))
 	defer server.Close()
 	c := Consumer{Endpoint: []string{server.URL}, TokenFile: filepath.Join(t.TempDir(), "token"), Books: filepath.Join(t.TempDir(), "books"), Recover: true}
-	lost := &Books{Last: 500, Days: map[string]Day{}, Payments: want}
+	lost := &Books{Last: 500, Lists: Lists{}, Payments: want}
 	if err := errors.Join(os.WriteFile(c.TokenFile, []byte("secret"), 0o600), lost.save(c.Books), c.Run(ctx, io.Discard)); err != nil {
 		t.Fatal(err)
 	}
