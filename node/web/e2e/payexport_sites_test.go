@@ -79,11 +79,15 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 	p.openPayRun(s.DateIn(-4))
 	p.sees("not confirmed at the site")
 	p.sees("Soho · Serving")
-	save := func(name, want string) {
+	save := func(name, want string, lacks ...string) {
 		t.Helper()
 		p.sound()
 		p.hit("Save")
 		p.hit("Download " + name)
+		for _, amount := range lacks {
+			p.sees(amount)
+			p.hit("Download without them")
+		}
 		p.sees("Hours may be missing")
 		if got := strings.ReplaceAll(string(p.download("Download anyway")), "\r\n", "|"); got != want {
 			t.Errorf("%s gives\n%s, want\n%s", name, got, want)
@@ -95,15 +99,15 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 			p.enter(fmt.Sprint("Pay code ", i+1), fmt.Sprint(i+1))
 		}
 	}
+	const days = "Days paid out: leave · 2 days"
 	p.hit("ADP Workforce Now")
 	p.enter("Text for Co Code", "XYZ")
 	p.enter("Text for Batch ID", "HOURS")
 	codes(4)
 	js[bool](p, `HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download }, true`)
 	save("ADP Workforce Now", "Co Code,Batch ID,File #,Temp Dept,Temp Cost Number,Reg Hours,O/T Hours,Hours 3 Code,Hours 3 Amount|"+
-		"XYZ,HOURS,anna,10,S1,0.00,1.00,,|XYZ,HOURS,anna,20,S1,8.00,0.00,,|")
+		"XYZ,HOURS,anna,10,S1,0.00,1.00,,|XYZ,HOURS,anna,20,S1,8.00,0.00,,|", days)
 	p.await(`window.savedAs === "PRXYZEPI.csv"`)
-	p.sees("This layout lacks payouts of this run")
 	p.hit("Gusto")
 	p.hit("Remove: Column 6")
 	p.hit("Our employee IDs are those from Gusto")
@@ -111,7 +115,7 @@ func TestClerkExportsJobsForHerProgram(t *testing.T) {
 		"Berg,Anna,Bar,0.00,1.00,0.00,anna|Berg,Anna,Serving,8.00,0.00,0.00,anna|")
 	p.hit("Sage Payroll (Ireland)")
 	codes(6)
-	save("Sage Payroll (Ireland)", "2,anna,2,10,S1,1.00,|2,anna,1,20,S1,8.00,|")
+	save("Sage Payroll (Ireland)", "2,anna,2,10,S1,1.00,|2,anna,1,20,S1,8.00,|", days)
 	p.hit("New layout")
 	p.enter("Name", "Own")
 	p.hit("Split by site and job")

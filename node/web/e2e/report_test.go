@@ -37,6 +37,7 @@ func TestClerkLeavesOutATeamAndPreparesTheFileForExcel(t *testing.T) {
 	s := newShop(t, "anna", "ben")
 	s.Post("/v1/roster/employees", []object{{"employee": "anna", "name": "王芳"}, {"employee": "ben", "name": "Ben", "team": "Agency"}})
 	layout := object{"name": "Wages", "separator": ",", "decimal_mark": ".", "columns": []object{{"field": "name", "label": "Who"}}}
+	layout["excludes"] = []string{"regular_hours"}
 	api[object](s, s.token, "PUT /v1/payroll/layouts/wages", layout, 200)
 	for _, id := range []string{"anna", "ben"} {
 		s.Punch(s.token, id, "in", s.At(1, 0))

@@ -1151,6 +1151,7 @@ components:
           description: Whole seconds after which a retry makes sense, as in `Retry-After`.
           minimum: 1
         trace_id: {$ref: "#/components/schemas/TraceID"}
+        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
     FileProblem:
       type: object
       required: [type, title, status, detail, code, final]
@@ -1158,7 +1159,6 @@ components:
         <<: *problem
         result: {$ref: "#/components/schemas/RosterResult"}
         fault: {$ref: "#/components/schemas/FileFault"}
-        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
   responses:
     Refused:
       description: The request failed. `code` says why, and `final` whether repeating it can help.

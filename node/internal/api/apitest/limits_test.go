@@ -122,6 +122,9 @@ func fillersOfSettings() map[string]filler {
 		}),
 		"Leave rules of a company": atOnce("PUT /v1/leave-allowances", func(_ *Shop, n int) any { return fullLeaveRules(n) }),
 		"Columns, and pay codes":   atOnce("PUT /v1/payroll/layouts/full", func(_ *Shop, n int) any { return fullLayout(n) }),
+		"Exclusions": atOnce("PUT /v1/payroll/layouts/full", func(_ *Shop, n int) any {
+			return hoursLayout(listOf(n, numbered("absence_hours:leave"))...)
+		}),
 		"Saved layouts": oneByOne(func(s *Shop, i int) response {
 			return s.send(s.Token, "PUT /v1/payroll/layouts/"+numbered("layout")(i), fullLayout(5), nil)
 		}),

@@ -145,7 +145,6 @@ export function Payouts({ from, to }: { from: string; to: string }): VNode | nul
       <Loaded from={page}>
         {({ payouts, next }) => (
           <>
-            <p class="soft">{t("payoutsHint")}</p>
             <ul class="list">
               {payouts.map((one) => (
                 <li key={one.id}>

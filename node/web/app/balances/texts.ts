@@ -139,13 +139,6 @@ export const t = texts({
     "其中部分假期在该日期尚未累积。如果员工在累积之前离职，就会多付。",
   ],
   payouts: ["Payouts", "Auszahlungen", "Pagos de saldos", "الأرصدة المصروفة", "折现"],
-  payoutsHint: [
-    "Pay these separately unless your export layout includes payouts.",
-    "Gesondert auszahlen, falls das Exportlayout keine Auszahlungen enthält.",
-    "Se pagan aparte si el formato de exportación no incluye los pagos de saldos.",
-    "تُدفع منفصلة ما لم يتضمن تنسيق التصدير الأرصدة المصروفة.",
-    "如果导出模板不含折现，请另行支付。",
-  ],
   closed: [
     "This would change a closed pay run. Use a later date, or reopen it.",
     "Das würde eine abgeschlossene Abrechnung ändern. Späteres Datum wählen oder sie wieder öffnen.",

@@ -2,15 +2,17 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { call, refresh, type Schemas, useGet } from "../lib/api";
+import { call, refresh, type Schemas, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { differences, useEdit } from "../lib/edit";
 import { Action, type Explain, Field, Form } from "../lib/form";
 import { Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import type { Workplace } from "../lib/workplace";
-import { fixed, gustoID, type Program } from "./programs";
+import { fileNameOf, fixed, type Program, shapeOf } from "./programs";
 import { fieldName, t } from "./texts";
+import { type Amounts, Exclusions, exclusionNames, explainExclusions } from "./unanswered";
+import { t as lacking } from "./unanswered-texts";
 
 export type Layout = Schemas["PayLayout"];
 type Entry = Schemas["PayField"];
@@ -29,6 +31,18 @@ function payable(amounts: string[]): string[] {
   const overtime = amounts.filter((field) => field.startsWith("overtime_hours:"));
   const others = amounts.filter((field) => field === "holiday_hours" || /^(absence|premium)_hours:|^(flexitime_)?payout_/.test(field));
   return ["regular_hours", ...(overtime.length ? overtime : ["overtime_hours"]), ...others].slice(0, maxEntries - 2);
+}
+
+/** Names the amounts that hold a run's payouts. */
+async function payoutFields({ from, to }: Props["run"]): Promise<string[]> {
+  const fields = new Set<string>();
+  let cursor: string | undefined;
+  do {
+    const page: Schemas["Payouts"] = await call("get", "/v1/payouts", { from, to, cursor, limit: 200 });
+    for (const { kind, days } of page.payouts) fields.add(kind ? `payout_${days ? "days" : "hours"}:${kind}` : "flexitime_payout_hours");
+    cursor = page.next;
+  } while (cursor);
+  return [...fields];
 }
 
 const divides = ({ field }: Entry): boolean => /^(site|job)(_|$)/.test(field);
@@ -57,9 +71,11 @@ const toStore = (layout: Layout): Layout => ({
   amounts_row: (!!layout.pay_codes?.length && layout.columns.some(isAmount)) || undefined,
   omit_empty: layout.omit_empty || undefined,
   file_name: layout.file_name?.trim() || undefined,
+  excludes: layout.excludes?.length ? layout.excludes : undefined,
 });
 
-const explain: Explain = ({ code, field }) => (code === "too_large" ? t("tooMany") : t.maybe(`bad_${field}`));
+const explain: Explain = (refused) =>
+  refused.code === "too_large" ? t("tooMany") : (explainExclusions(refused) ?? t.maybe(`bad_${refused.field}`));
 
 function words(layout?: Layout): object {
   if (!layout) return {};
@@ -72,6 +88,7 @@ function words(layout?: Layout): object {
     [t("withHeader")]: !layout.omit_header,
     [t("omitEmpty")]: !!layout.omit_empty,
     [t("fileName")]: layout.file_name ?? "",
+    [lacking("exclusions")]: exclusionNames(layout.excludes ?? []),
     ...listed("column", layout.columns),
     ...listed("code", layout.pay_codes),
   };
@@ -82,24 +99,33 @@ interface Props {
   id: string;
   layout?: Layout;
   program?: Program;
-  /** The amounts of the payouts in the run that is shown. */
-  paidOut: string[];
+  /** The run that is shown, and the amounts of it that the saved layout lacks. */
+  run: { from: string; to: string };
+  unanswered: Amounts;
   onClose(): void;
 }
 
 export function LayoutDialog(props: Props): VNode {
+  const { from, to } = props.run;
   const known = useGet("/v1/payroll/amounts");
+  const ofRun = useLoad(from + to, () => payoutFields({ from, to }));
   return (
     <Dialog wide title={props.layout?.name ?? props.program?.name ?? t("newLayout")} onClose={props.onClose}>
-      <Loaded from={known}>{({ amounts, payouts = [] }) => <Editor {...props} hours={amounts} payouts={payouts} />}</Loaded>
+      <Loaded from={known}>
+        {({ amounts, payouts = [] }) => (
+          <Loaded from={ofRun}>{(paidOut) => <Editor {...props} hours={amounts} payouts={payouts} paidOut={paidOut} />}</Loaded>
+        )}
+      </Loaded>
     </Dialog>
   );
 }
 
-function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: Props & { hours: string[]; payouts: string[] }): VNode {
+type Known = Record<"hours" | "payouts" | "paidOut", string[]>;
+
+function Editor({ all, id, layout, program, unanswered, hours, payouts, paidOut, onClose }: Props & Known): VNode {
   const { workplace } = useApp().company;
   const places = placeFields(workplace);
-  const amounts = [...hours, ...payouts, ...paidOut];
+  const amounts = [...hours, ...payouts, ...paidOut, ...unanswered.map(({ amount }) => amount)];
   // The programs' columns hold hours, so they would misread a payout in days.
   const usual = payable([...hours, ...paidOut.filter((field) => !program || !field.startsWith("payout_days"))]);
   const perPerson = { columns: ["employee", "name", ...usual].map(entry), pay_codes: [] };
@@ -108,7 +134,7 @@ function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: 
     name: program?.name ?? "",
     separator: ",",
     decimal_mark: ".",
-    ...(program?.shape(usual, workplace) ?? perPerson),
+    ...(program ? shapeOf(program, usual, workplace) : perPerson),
   };
   const edit = useEdit(all, ({ layouts }) => layouts[id] ?? opened, {
     compare: (a, b) => differences(words(a.layouts[id]), words(b.layouts[id])),
@@ -116,7 +142,7 @@ function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: 
   const { value: draft, set, save } = edit;
   const { columns, pay_codes = [] } = draft;
   const coded = pay_codes.length > 0;
-  const file_name = draft.file_name ?? program?.fileName?.(columns);
+  const file_name = draft.file_name ?? fileNameOf(program, columns);
   // Switching the kind of rows back and forth keeps what was entered for each.
   const [other, setOther] = useState<Pick<Layout, "columns" | "pay_codes">>(coded ? perPerson : perCode);
   const switchRows = (): void => {
@@ -150,7 +176,7 @@ function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: 
           onChange={switchRows}
         />
       </div>
-      {program?.id === "gusto" && <GustoIDs columns={columns} onChange={(columns) => set({ columns })} />}
+      {program?.id_column && <GustoIDs gustoID={program.id_column} columns={columns} onChange={(columns) => set({ columns })} />}
       {places.length > 0 && <Divide columns={columns} fields={places} onChange={(columns) => set({ columns })} />}
       <div class="columns">
         <Choice label={t("separator")} value={draft.separator} options={separators} onChange={(separator) => set({ separator })} />
@@ -169,6 +195,14 @@ function Editor({ all, id, layout, program, hours, payouts, paidOut, onClose }: 
         onChange={(columns) => set({ columns })}
       />
       {coded && <Entries kind="code" list={pay_codes} fields={amounts} onChange={(pay_codes) => set({ pay_codes })} />}
+      <Exclusions
+        draft={draft}
+        unanswered={unanswered}
+        ofTemplate={program?.excludes ?? all.template_excludes?.[id] ?? []}
+        known={amounts}
+        add={(field) => set(coded ? { pay_codes: [...pay_codes, { field, label: "" }] } : { columns: [...columns, entry(field)] })}
+        onChange={(excludes) => set({ excludes })}
+      />
       {layout && (
         <div class="row">
           <Action class="danger" run={() => save((stored) => call("delete", path, { layout: id }, undefined, stored)).then(done)}>
@@ -220,7 +254,7 @@ function Divide({ columns, fields, onChange }: { columns: Entry[]; fields: strin
   );
 }
 
-function GustoIDs({ columns, onChange }: { columns: Entry[]; onChange(columns: Entry[]): void }): VNode {
+function GustoIDs({ gustoID, columns, onChange }: { gustoID: Entry; columns: Entry[]; onChange(columns: Entry[]): void }): VNode {
   const others = columns.filter(({ label }) => label !== gustoID.label);
   return (
     <label class="check">

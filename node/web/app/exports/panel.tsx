@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
-import { call, download, Refusal, type Schemas, useGet, useLoad } from "../lib/api";
+import { download, Refusal, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
 import { Card, Dialog, Fold, Loaded } from "../lib/ui";
@@ -11,7 +11,9 @@ import { isDivided, type Layout, LayoutDialog } from "./layout";
 import { t as option } from "./option-texts";
 import { GroupBadge, type Options } from "./options";
 import { type Program, programs } from "./programs";
-import { fieldName, t } from "./texts";
+import { t } from "./texts";
+import { AmountList, type Amounts, asParameter, ExcludeButton, exclusionNames, explainExclusions } from "./unanswered";
+import { t as lacking } from "./unanswered-texts";
 import "./exports.css";
 
 interface Span {
@@ -23,27 +25,25 @@ interface Props extends Span {
   options: Options;
 }
 
-/** Names the amounts that hold a run's payouts. */
-async function payoutFields(span: Span): Promise<string[]> {
-  const fields = new Set<string>();
-  let cursor: string | undefined;
-  do {
-    const page: Schemas["Payouts"] = await call("get", "/v1/payouts", { ...span, cursor, limit: 200 });
-    for (const { kind, days } of page.payouts) fields.add(kind ? `payout_${days ? "days" : "hours"}:${kind}` : "flexitime_payout_hours");
-    cursor = page.next;
-  } while (cursor);
-  return [...fields];
-}
-
-/** Warns of the payouts that a layout would leave unpaid. */
-function unpaid({ columns, pay_codes = [] }: Layout, paidOut: string[]): string | undefined {
-  const missing = paidOut.filter((field) => ![...columns, ...pay_codes].some((one) => one.field === field));
-  return missing.length ? t("lacksPayouts", { amounts: missing.map(fieldName).join(" · ") }) : undefined;
-}
-
-export function ExportPanel({ from, to, options }: Props): VNode {
+export function ExportPanel({ from, to, options, unanswered }: Props & Pick<Schemas["PayRunChecklist"], "unanswered">): VNode {
   const saved = useGet("/v1/payroll/layouts");
-  const paidOut = useLoad(from + to, () => payoutFields({ from, to })).data ?? [];
+  const lackedBy = (id: string): Amounts => unanswered?.layouts.find(({ layout }) => layout === id)?.amounts ?? [];
+  const notesOn = (id: string, layout: Layout): VNode => {
+    const excluded = [...(layout.excludes ?? []), ...(saved.data?.template_excludes?.[id] ?? [])];
+    const amounts = lackedBy(id);
+    return (
+      <>
+        {excluded.length > 0 && <p class="soft">{lacking("excluded", { amounts: exclusionNames(excluded) })}</p>}
+        {amounts.length > 0 && (
+          <div class="notice wait">
+            <p>{lacking("lacks")}</p>
+            <AmountList amounts={amounts} layout={layout} />
+            <ExcludeButton id={id} name={layout.name} amounts={amounts} />
+          </div>
+        )}
+      </>
+    );
+  };
   const [editing, setEditing] = useState<{ id: string; layout?: Layout; program?: Program }>();
   const create = (program?: Program): void => setEditing({ id: Date.now().toString(36), program });
   const { country } = useApp().company;
@@ -68,11 +68,11 @@ export function ExportPanel({ from, to, options }: Props): VNode {
         {Object.entries(saved.data?.layouts ?? {})
           .sort(([, a], [, b]) => a.name.localeCompare(b.name))
           .map(([id, layout]) => (
-            <Offer key={id} name={layout.name} hint={rowsOf(layout)} warning={unpaid(layout, paidOut)}>
+            <Offer key={id} name={layout.name} hint={rowsOf(layout)} notes={notesOn(id, layout)}>
               <button type="button" aria-label={`${word("edit")} ${layout.name}`} onClick={() => setEditing({ id, layout })}>
                 {word("edit")}
               </button>
-              <LayoutDownload id={id} layout={layout} from={from} to={to} options={options} />
+              <LayoutDownload id={id} layout={layout} from={from} to={to} options={options} edit={() => setEditing({ id, layout })} />
             </Offer>
           ))}
         {local.length > 0 && (
@@ -88,7 +88,15 @@ export function ExportPanel({ from, to, options }: Props): VNode {
       )}
       <Loaded from={saved}>{() => null}</Loaded>
       <RawExports key={from + to} from={from} to={to} options={options} />
-      {editing && saved.data && <LayoutDialog {...editing} all={saved.data} paidOut={paidOut} onClose={() => setEditing(undefined)} />}
+      {editing && saved.data && (
+        <LayoutDialog
+          {...editing}
+          all={saved.data}
+          run={{ from, to }}
+          unanswered={lackedBy(editing.id)}
+          onClose={() => setEditing(undefined)}
+        />
+      )}
     </Card>
   );
 }
@@ -96,7 +104,7 @@ export function ExportPanel({ from, to, options }: Props): VNode {
 const rowsOf = (layout: Layout): string =>
   t(layout.pay_codes?.length ? "perCode" : "perPerson") + (isDivided(layout) ? ` · ${t("divided")}` : "");
 
-function Offer({ name, hint, warning, children }: { name: string; hint: string; warning?: string; children: ComponentChildren }): VNode {
+function Offer({ name, hint, notes, children }: { name: string; hint: string; notes?: VNode; children: ComponentChildren }): VNode {
   return (
     <li>
       <div>
@@ -104,41 +112,67 @@ function Offer({ name, hint, warning, children }: { name: string; hint: string; 
           <bdi>{name}</bdi>
         </strong>
         <p class="soft">{hint}</p>
-        {warning && <p class="notice wait">{warning}</p>}
+        {notes}
       </div>
       <div class="row">{children}</div>
     </li>
   );
 }
 
+/** What the clerk has accepted for one download. */
+interface Answers {
+  exclude: string[];
+  incomplete?: boolean;
+}
+
 /**
- * A layout may have no column that says hours are missing, so the clerk is asked first. The file's name says it too, unless
- * the layout sets the name, because the payroll program may accept no other.
+ * The clerk is asked first if the layout lacks amounts, and if hours may be missing, because a layout may have no column that says
+ * so. The file's name says the latter too, unless the layout sets the name, because the payroll program may accept no other.
  */
-function LayoutDownload({ id, layout, from, to, options }: Props & { id: string; layout: Layout }): VNode {
+function LayoutDownload({ id, layout, from, to, options, edit }: Props & { id: string; layout: Layout; edit(): void }): VNode {
   const { name, file_name } = layout;
-  const [asking, setAsking] = useState(false);
-  const close = (): void => setAsking(false);
-  const save = (anyway: boolean): Promise<void> =>
+  // next has the earlier answers, and the one that the open dialog asks for.
+  const [asking, setAsking] = useState<{ next: Answers; amounts?: Amounts }>();
+  const close = (): void => setAsking(undefined);
+  const ask = (error: unknown, given: Answers): void => {
+    const { field, unanswered: amounts } = error instanceof Refusal ? error.problem : {};
+    if (amounts) setAsking({ amounts, next: { ...given, exclude: [...given.exclude, ...amounts.map(({ amount }) => amount)] } });
+    else if (field === "accept_incomplete") setAsking({ next: { ...given, incomplete: true } });
+    else throw error;
+  };
+  const save = (given: Answers): Promise<void> =>
     download(
       "/v1/payroll/export",
-      { from, to, layout: id, accept_incomplete: anyway, ...options.group },
+      { from, to, layout: id, accept_incomplete: given.incomplete, exclude: asParameter(given.exclude), ...options.group },
       file_name?.replace(/\{from\}/g, from).replace(/\{to\}/g, to) ??
-        `${name}-${from}-${to}${options.suffix}${anyway ? "-incomplete" : ""}.csv`,
+        `${name}-${from}-${to}${options.suffix}${given.incomplete ? "-incomplete" : ""}.csv`,
       { byteOrderMark: options.byteOrderMark },
-    );
-  const ask = (error: unknown): void => {
-    if (!(error instanceof Refusal && error.problem.field === "accept_incomplete")) throw error;
-    setAsking(true);
+    ).then(close, (error) => ask(error, given));
+  const editInstead = (): void => {
+    close();
+    edit();
   };
   return (
     <>
-      <Action run={() => save(false).catch(ask)}>
+      <Action run={() => save({ exclude: [] })}>
         {t("get")} <span class="unseen">{name}</span>
       </Action>
-      {asking && (
+      {asking?.amounts && (
+        <Dialog title={lacking("heading", { name })} onClose={close}>
+          <Form submit={lacking("editLayout")} onCancel={close} onSubmit={editInstead}>
+            <AmountList amounts={asking.amounts} layout={layout} />
+            <p>{lacking("advice")}</p>
+            <div class="row">
+              <Action run={() => save(asking.next)} explain={explainExclusions}>
+                {lacking("without")}
+              </Action>
+            </div>
+          </Form>
+        </Dialog>
+      )}
+      {asking && !asking.amounts && (
         <Dialog title={t("incomplete")} onClose={close}>
-          <Form submit={t("anyway")} onCancel={close} onSubmit={() => save(true).then(close)}>
+          <Form submit={t("anyway")} onCancel={close} onSubmit={() => save(asking.next)}>
             <p>{t("incompleteHint")}</p>
           </Form>
         </Dialog>

@@ -1,7 +1,9 @@
-// Layouts for payroll programs, as starting points for the editor. docs/reference/exports.md cites their sources.
+// Layouts for payroll programs, as starting points for the editor. The node reads the same file to recognise saved copies, and
+// export_templates.go beside it explains the members.
 //
 // What only the clerk knows is left empty, and the editor does not save until she has filled it in.
 
+import templates from "../../../internal/payroll/templates.json";
 import type { Schemas } from "../lib/api";
 import type { Workplace } from "../lib/workplace";
 
@@ -11,88 +13,42 @@ type Shape = Pick<Schemas["PayLayout"], "columns" | "pay_codes" | "omit_header" 
 /** The field of a fixed text, which follows the colon. */
 export const fixed = "text:";
 
-export interface Program {
+interface Column extends Entry {
+  labels?: Record<string, string>;
+  needs?: "sites" | "jobs";
+  otherwise?: string;
+}
+
+export interface Program extends Pick<Shape, "omit_header" | "omit_empty"> {
   id: "adp" | "gusto" | "sage";
   name: string;
   country: string;
-  /** payable are the amounts that count each of the company's hours once. */
-  shape(payable: string[], workplace?: Workplace): Shape;
-  /** The name that the program expects for a file with these columns. */
-  fileName?(columns: Entry[]): string;
+  columns: Column[];
+  id_column?: Entry;
+  excludes?: string[];
 }
 
-const column = (label: string, field: string): Entry => ({ field, label });
-const uncoded = (field: string): Entry => ({ field, label: "" });
-const isOvertime = (field: string): boolean => field.startsWith("overtime_hours");
+export const programs = templates as Program[];
 
-/** The overtime that an American program means by that word. Higher rates need columns or codes of their own. */
-const usualOvertime = (payable: string[]): string =>
-  payable.includes("overtime_hours:1.5") ? "overtime_hours:1.5" : (payable.find(isOvertime) ?? "overtime_hours");
-
-function adp(payable: string[], workplace?: Workplace): Shape {
-  const overtime = usualOvertime(payable);
-  return {
-    columns: [
-      column("Co Code", fixed),
-      column("Batch ID", fixed),
-      column("File #", "employee"),
-      ...(workplace?.jobs?.length ? [column("Temp Dept", "job_code")] : []),
-      ...(workplace?.sites?.length ? [column("Temp Cost Number", "site_code")] : []),
-      column("Reg Hours", "regular_hours"),
-      column("O/T Hours", overtime),
-      column("Hours 3 Code", "pay_code"),
-      column("Hours 3 Amount", "quantity"),
-    ],
-    pay_codes: payable.filter((field) => field !== "regular_hours" && field !== overtime).map(uncoded),
+/** Fills a template in. payable are the amounts that count each of the company's hours once. */
+export function shapeOf(program: Program, payable: string[], workplace?: Workplace): Shape {
+  const overtime = payable.filter((field) => field.startsWith("overtime_hours"));
+  const usual = overtime.find((field) => field === "overtime_hours:1.5") ?? overtime[0] ?? "overtime_hours";
+  const fieldsOf = ({ field, needs, otherwise }: Column): string[] => {
+    if (field === "{usual_overtime}") return [usual];
+    if (field === "{further_overtime}") return overtime.filter((other) => other !== usual);
+    if (needs && !workplace?.[needs]?.length) return otherwise ? [otherwise] : [];
+    return [field];
   };
+  const columns = program.columns.flatMap((one) => fieldsOf(one).map((field) => ({ field, label: one.labels?.[field] ?? one.label })));
+  const has = (field: string): boolean => columns.some((one) => one.field === field);
+  const pay_codes = has("pay_code") ? payable.filter((field) => !has(field)).map((field) => ({ field, label: "" })) : [];
+  return { omit_header: program.omit_header, omit_empty: program.omit_empty, columns, pay_codes };
 }
 
-/** ADP expects the company code in the name, padded to three characters. */
-function adpFileName([first]: Entry[]): string {
+/** ADP expects the company code in the file's name, padded to three characters. */
+export function fileNameOf(program: Program | undefined, [first]: Entry[]): string | undefined {
+  if (program?.id !== "adp") return undefined;
   const code = first?.field.startsWith(fixed) ? first.field.slice(fixed.length).trim() : "";
   return code && `PR${code.padEnd(3, "_")}EPI.csv`;
 }
-
-/** Tells namesakes apart. It is not in the template, because few companies use the IDs that Gusto has assigned. */
-export const gustoID: Entry = column("gusto_employee_id", "employee");
-
-function gusto(payable: string[], workplace?: Workplace): Shape {
-  const overtime = usualOvertime(payable);
-  const further = payable.filter((field) => isOvertime(field) && field !== overtime);
-  return {
-    // In Gusto, a zero replaces the hours that are already there, such as those of salaried staff.
-    omit_empty: true,
-    columns: [
-      column("last_name", "last_name"),
-      column("first_name", "first_name"),
-      ...(workplace?.jobs?.length ? [column("title", "job_name")] : []),
-      column("regular_hours", "regular_hours"),
-      column("overtime_hours", overtime),
-      ...further.map((field) => column(field === "overtime_hours:2" ? "double_overtime_hours" : "", field)),
-      column("holiday_hours", "holiday_hours"),
-    ],
-    pay_codes: [],
-  };
-}
-
-function sage(payable: string[], workplace?: Workplace): Shape {
-  return {
-    omit_header: true,
-    columns: [
-      column("Record type", `${fixed}2`),
-      column("Employee number", "employee"),
-      column("Payment number", "pay_code"),
-      column("Department", workplace?.jobs?.length ? "job_code" : "blank"),
-      column("Cost centre", workplace?.sites?.length ? "site_code" : "blank"),
-      column("Hours", "quantity"),
-      column("Rate", "blank"),
-    ],
-    pay_codes: payable.map(uncoded),
-  };
-}
-
-export const programs: Program[] = [
-  { id: "adp", name: "ADP Workforce Now", country: "US", shape: adp, fileName: adpFileName },
-  { id: "gusto", name: "Gusto", country: "US", shape: gusto },
-  { id: "sage", name: "Sage Payroll (Ireland)", country: "IE", shape: sage },
-];

@@ -11,6 +11,7 @@ export const t = texts({
   operator: ["{name} (operator)", "{name} (Betrieb)", "{name} (operador)", "{name} (المشغّل)", "{name}（运维人员）"],
   key: ["{name} (API key)", "{name} (API-Schlüssel)", "{name} (clave de API)", "{name} (مفتاح API)", "{name}（API 密钥）"],
   inspector: ["the inspector", "der Prüfstelle", "la inspección", "المفتش", "监察人员"],
+  excluded: ["without {amounts}", "ohne {amounts}", "sin {amounts}", "من دون {amounts}", "不含{amounts}"],
   sealedFile: ["Sealed file", "Versiegelte Datei", "Archivo sellado", "ملف مختوم", "存证文件"],
   erased: ["Erased person", "Gelöschte Person", "Persona eliminada", "شخص حُذفت بياناته", "已清除的员工"],
   empty: ["No changes found.", "Keine Änderungen gefunden.", "No se encontraron cambios.", "لم يُعثر على تغييرات.", "未找到变更。"],

@@ -5,6 +5,7 @@ import { accountOf, line } from "../balances/statement";
 import { t as ledger, ruleName, ruleText, yearStart } from "../balances/texts";
 import { decisionText } from "../day/outside-words";
 import { kindName as punchName } from "../day/wording";
+import { fieldName } from "../exports/texts";
 import type { Schemas } from "../lib/api";
 import { addDays, calendarName, clock, date, dateRange, dateTime, duration, weekdays } from "../lib/format";
 import { locale } from "../lib/text";
@@ -212,6 +213,17 @@ export function lines(kind: string, change: Change, zone: string): Line[] {
 /** Translates the audit log's own words where they have a known form. */
 export function subjectOf({ kind, subject = "" }: Entry, names: Names): string {
   const [, from, to] = /from (\d{4}-\d\d-\d\d) to (\d{4}-\d\d-\d\d)$/.exec(subject) ?? [];
+  const [, excluded] = /^payroll excluding (.+) from \S+ to \S+$/.exec(subject) ?? [];
+  if (from && excluded)
+    return join(
+      span(from, to),
+      t("excluded", {
+        amounts: excluded
+          .split(/, (?=[a-z_]+_(?:hours|days)\b)/)
+          .map(fieldName)
+          .join(" · "),
+      }),
+    );
   if (from && ["export", "rebuild"].includes(kind)) return join(subject.startsWith("sealed statements") && t("sealedFile"), span(from, to));
   if (kind === "confirmation") return `${kindWord("period")} ${subject}`;
   if (kind === "period") return subject.replace(/ (closed|open)$/, (_, state: "closed" | "open") => ` · ${t(state)}`);

@@ -3,6 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { poll } from "../../src/tempo";
+import { t as lacking } from "../exports/unanswered-texts";
 import { address, type Load, refresh, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { describe } from "../lib/form";
@@ -18,6 +19,8 @@ import { moveNotice } from "../today/moving";
 import { ReopenAdvice, restoreSource } from "../today/restored";
 import { isDevice } from "../today/sources";
 import { CloseButton } from "./closing";
+import { Debts, debtsHeading } from "./debts";
+import { LayoutQuestion } from "./layouts";
 import { Misplaced, misplacedHeading } from "./misplaced";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
 import { t } from "./texts";
@@ -78,6 +81,18 @@ function checksOf(list: List, zone: string, me?: string): Check[] {
   return checks;
 }
 
+/** These concern the payment, and cannot change the run's hours. */
+function paymentChecks({ unanswered, bank_debts, run }: List): Check[] {
+  const checks: Check[] = (unanswered?.layouts ?? []).map((question) => ({
+    key: `layout ${question.layout}`,
+    text: lacking("heading", { name: question.name }),
+    detail: <LayoutQuestion {...question} run={run} />,
+  }));
+  if (unanswered?.incomplete) checks.push({ text: lacking("unchecked") });
+  if (bank_debts) checks.push({ key: "debts", text: debtsHeading(bank_debts), detail: <Debts list={bank_debts} to={run.to} /> });
+  return checks;
+}
+
 /** It passes only on a result that is up to date, so that a slow or failed read warns too. */
 function signOffCheck({ data, error }: Load<SignOffs | undefined>): Check {
   const detail = (
@@ -96,7 +111,7 @@ export function Checklist({ list }: { list: List }): VNode {
   const { zone, sign_off } = company;
   const signsOff = sign_off && list.run.state !== "upcoming";
   const signOffs = useSignOffs(signsOff ? { date: list.run.from } : undefined);
-  const checks = checksOf(list, zone, me);
+  const checks = [...checksOf(list, zone, me), ...paymentChecks(list)];
   if (signsOff) checks.push({ key: "sign_off", ...signOffCheck(signOffs) });
   const openFirst = checks.toSorted((a, b) => Number(a.passed ?? false) - Number(b.passed ?? false));
   useEffect(() => {

@@ -14,6 +14,7 @@ import { SignOffsAtClosing } from "../signoff/teams";
 import { Adjustments } from "./adjustments";
 import { Checklist } from "./checklist";
 import { Closed } from "./closing";
+import { Debts, debtsHeading } from "./debts";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
 import { Seal } from "./seal";
 import { t } from "./texts";
@@ -100,11 +101,16 @@ function Run({ date }: { date: string }): VNode {
                 <OwnPay {...ownPay} />
               </Card>
             )}
+            {list.run.state === "closed" && list.bank_debts && (
+              <Card title={debtsHeading(list.bank_debts)}>
+                <Debts list={list.bank_debts} to={list.run.to} />
+              </Card>
+            )}
             {list.run.state === "closed" && everSignedOff && <SignOffsAtClosing {...list.run} />}
             {list.outside_shift && <Withheld {...list.run} />}
             <Adjustments date={date} />
             <Payouts from={list.run.from} to={list.run.to} />
-            <ExportPanel from={list.run.from} to={list.run.to} options={options} />
+            <ExportPanel from={list.run.from} to={list.run.to} options={options} unanswered={list.unanswered} />
             {list.run.state === "closed" && <Seal period={list.run.period} />}
           </>
         )}
