@@ -8,6 +8,8 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/payable"
 )
 
 // Kind says what a cost pays for.
@@ -139,6 +141,21 @@ func (p *Person) Adjustment(workDate attendance.Date, difference *summary.Summar
 func (p *Person) Payout(paid *bank.Payout) Bill {
 	on := p.on(paid.Of.Date)
 	on.overtime(Post{paid.Of.Site, paid.Of.Job}, paid.Of.Multiplier, paid.Seconds)
+	return on.Bill
+}
+
+// Balance returns the cost of a payout of leave or flexitime, at the rate of its date. A payout in days has no known length.
+func (p *Person) Balance(paid *ledger.Entry) Bill {
+	on := p.on(paid.Date)
+	line := payable.OfPayout(paid)
+	switch {
+	case line.Days != 0, p.rates.hourly(paid.Date, on.usual.Job) == nil:
+		on.leaveOut(NoPayouts)
+	case line.Amount == payable.FlexitimePayout:
+		on.atRate(on.usual, Regular, line.Seconds, whole)
+	default:
+		on.atRate(on.usual, TimeOff, line.Seconds, whole)
+	}
 	return on.Bill
 }
 

@@ -196,6 +196,9 @@ func (e *Estimate) actual(w *Worker, person *Person, book func(attendance.Date, 
 	for i := range w.List.Bank {
 		book(w.List.Bank[i].Date, person.Payout(&w.List.Bank[i]))
 	}
+	for i := range w.List.Payouts {
+		book(w.List.Payouts[i].Date, person.Balance(&w.List.Payouts[i]))
+	}
 	return nil
 }
 

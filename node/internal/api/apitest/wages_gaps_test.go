@@ -114,6 +114,24 @@ func TestCostsNameOvertimeBesideASalary(t *testing.T) {
 	s.wantCostsBetween(monday+14, monday+20, "700.00 780.00 []")
 }
 
+func TestCostsPriceOrNamePayoutsOfBalances(t *testing.T) {
+	t.Parallel()
+	s, monday := newSalaryShop(t)
+	pay := func(day int, entry object) {
+		t.Helper()
+		entry["id"], entry["type"], entry["date"] = IDAt(s.At(0, 0)), "payout", s.DateIn(day)
+		s.Post("/v1/employees/sam/balance-entries?overdraw=1", entry)
+	}
+	Call[object](s, s.Token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "vacation", "days": 30}}}, 204)
+	pay(monday, object{"kind": "vacation", "hours": 3})
+	s.wantCostsBetween(monday, monday, "100.00 100.00 [{sam [payouts]}]")
+
+	s.given(`POST /v1/wages {"changes":[{"employee":"sam","salary":700,"per":"week","hourly":20}]}`)
+	s.wantCostsBetween(monday, monday, "100.00 160.00 []")
+	pay(monday+1, object{"kind": "vacation", "days": 2})
+	s.wantCostsBetween(monday, monday+1, "200.00 260.00 [{sam [payouts]}]")
+}
+
 func TestALargeCompanyGetsTheCostsOfAYear(t *testing.T) {
 	t.Parallel()
 	s := newOwnedShop(t)
