@@ -20,6 +20,15 @@ const (
 	FlexitimePayout = "flexitime_payout_hours"
 )
 
+// BankPaidOut is the part of the overtime that was banked earlier. Those hours are in the amounts of overtime, so that a layout which
+// was saved before the company had a bank pays them.
+const BankPaidOut = "banked_paid_out_hours"
+
+// IsTotal reports whether an amount of the export adds up the payable amounts that begin with its name.
+func IsTotal(amount string) bool {
+	return amount == summary.OvertimeHours || amount == summary.AbsenceHours
+}
+
 // Is reports whether an amount of the export is payable. All other amounts are sums of payable ones, or pay nothing.
 func Is(amount string) bool {
 	group, part, _ := strings.Cut(amount, ":")
@@ -68,10 +77,20 @@ func (l *Line) Multiplier() float64 {
 	return multiplier
 }
 
-// Group returns the amount without its multiplier, kind or name.
-func (l *Line) Group() string {
+func (l *Line) group() string {
 	group, _, _ := strings.Cut(l.Amount, ":")
 	return group
+}
+
+// AddTo adds the line to its own amount of an export, and to the sums that it is part of.
+func (l *Line) AddTo(amounts map[string]int64) {
+	amounts[l.Amount] += l.Units()
+	if IsTotal(l.group()) {
+		amounts[l.group()] += l.Units()
+	}
+	if l.Source == Bank {
+		amounts[BankPaidOut] += l.Units()
+	}
 }
 
 // Lines are in the order of their amounts, sources, sites and jobs. No two have all of those in common, and none is zero.
@@ -130,6 +149,17 @@ func (list Lines) Sums() (sums Lines) {
 		sums.Add(Line{Amount: l.Amount, Seconds: l.Seconds, Days: l.Days})
 	}
 	return sums
+}
+
+// Minus returns the list less another one.
+func (list Lines) Minus(other Lines) Lines {
+	difference := slices.Clone(list)
+	for _, l := range other {
+		l.Seconds = -l.Seconds
+		l.Days = -l.Days
+		difference.Add(l)
+	}
+	return difference
 }
 
 // Renamed returns the lines with other names for the kinds of absence and of leave. rename gets the amount's group and its kind.

@@ -16,11 +16,7 @@ import (
 // adjustedHours is the part of the worked hours that comes from adjustments. Package summary names the amounts of days.
 const adjustedHours = "adjusted_hours"
 
-// Banked overtime that is paid out is added to the columns of overtime, so that a layout which was saved before the company had
-// a bank pays it. bankPaidOut says how much of those columns it is.
-const bankPaidOut = "banked_paid_out_hours"
-
-var bankAmounts = []string{summary.BankedHours, summary.TimeOffEarned, bankPaidOut}
+var bankAmounts = []string{summary.BankedHours, summary.TimeOffEarned, payable.BankPaidOut}
 
 // amountOrder is the order of columns. The parts of an amount follow it.
 var amountOrder = []string{
@@ -47,31 +43,15 @@ type hours struct {
 func (h *hours) amounts() map[string]int64 {
 	sum := summary.OfPay(h.Period)
 	all := sum.Amounts()
-	maps.DeleteFunc(all, func(field string, _ int64) bool { return payable.Is(field) || isTotal(field) })
+	maps.DeleteFunc(all, func(field string, _ int64) bool { return payable.Is(field) || payable.IsTotal(field) })
 	for i := range h.Lines {
-		addLine(all, &h.Lines[i])
+		h.Lines[i].AddTo(all)
 	}
 	all[adjustedHours] = h.Adjusted
 	if h.OverForty != 0 {
 		all[hoursOver40] = h.OverForty
 	}
 	return all
-}
-
-// isTotal reports whether a field adds up the payable amounts that begin with its name.
-func isTotal(field string) bool {
-	return field == summary.OvertimeHours || field == summary.AbsenceHours
-}
-
-// addLine adds a line to its own amount, and to the sums that it is part of.
-func addLine(amounts map[string]int64, l *payable.Line) {
-	amounts[l.Amount] += l.Units()
-	if isTotal(l.Group()) {
-		amounts[l.Group()] += l.Units()
-	}
-	if l.Source == payable.Bank {
-		amounts[bankPaidOut] += l.Units()
-	}
 }
 
 func isAmount(field string) bool {

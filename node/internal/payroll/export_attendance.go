@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/table/xlsx"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
@@ -15,7 +16,7 @@ var attendanceFields = []string{
 }
 
 // overtimeFields end a row of the attendance report, if any of them has a value.
-var overtimeFields = []string{"overtime_working_days", "overtime_rest_days", "overtime_holidays", summary.BankedHours, "time_off_taken", bankPaidOut}
+var overtimeFields = []string{"overtime_working_days", "overtime_rest_days", "overtime_holidays", summary.BankedHours, "time_off_taken", payable.BankPaidOut}
 
 func overtimeFigures(f *timesheet.Figures) []int64 {
 	return []int64{f.OvertimeByDay.WorkingDays, f.OvertimeByDay.RestDays, f.OvertimeByDay.Holidays, f.Banked, f.TimeOffTaken, f.PaidOut}

@@ -56,7 +56,7 @@ func (h *hours) parts(bySite, byJob bool) (list []part) {
 	}
 	for i := range h.Lines {
 		amounts := make(map[string]int64)
-		addLine(amounts, &h.Lines[i])
+		h.Lines[i].AddTo(amounts)
 		move(h.Lines[i].Site, h.Lines[i].Job, amounts)
 	}
 	// Adjustments can cancel all that a site or a job had.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/payable"
 )
 
 // Totals are the sums of an export's main columns, in seconds. Like those columns, they include adjustments.
@@ -44,14 +45,14 @@ func (t *Totals) Add(r *Export, stored *board.Person) error {
 	own := make(map[string]int64)
 	for i := range list.Lines {
 		l := &list.Lines[i]
-		addLine(own, l)
+		l.AddTo(own)
 		if multiplier := l.Multiplier(); multiplier != 0 {
 			t.addRate(multiplier, l.Seconds)
 		}
 	}
 	t.Regular += own[summary.RegularHours]
 	t.Overtime += own[summary.OvertimeHours]
-	t.PaidOut += own[bankPaidOut]
+	t.PaidOut += own[payable.BankPaidOut]
 	t.Absence += own[summary.AbsenceHours]
 	t.Holiday += own[summary.HolidayHours]
 	t.Standby += own[summary.StandbyHours]

@@ -83,7 +83,7 @@ func (t *tally) add(amounts map[string]int64) {
 	}
 	paid := amounts[summary.RegularHours] + amounts[summary.OvertimeHours]
 	for _, total := range workTotals {
-		if amounts[total]-amounts[summary.BankedHours]+amounts[bankPaidOut] != paid {
+		if amounts[total]-amounts[summary.BankedHours]+amounts[payable.BankPaidOut] != paid {
 			t.inexact[total] = true
 		}
 	}
@@ -94,7 +94,7 @@ func (l *Layout) lists(field string) bool { return has(l.Columns, field) || has(
 // mapsAllWork reports whether a total of the layout stands for all regular hours and overtime. Worked hours include the overtime
 // that was banked and lack what the bank pays out, so a layout needs those amounts beside them as soon as they occur.
 func (l *Layout) mapsAllWork(t *tally) bool {
-	for _, amount := range []string{summary.BankedHours, bankPaidOut} {
+	for _, amount := range []string{summary.BankedHours, payable.BankPaidOut} {
 		if _, occurs := t.sums[amount]; occurs && !l.lists(amount) {
 			return false
 		}

@@ -107,7 +107,7 @@ func (w *workbook) days(p *board.Person, list *payable.List) error {
 	for i := range list.Bank {
 		payout := &list.Bank[i]
 		cells := []xlsx.Cell{xlsx.Text(p.Employee), xlsx.Text(p.Name), xlsx.Text(p.Team), xlsx.Date(payout.Date.Time()), {}, {}, {}, {}}
-		w.Row(append(cells, amountCell(payout.Seconds), xlsx.Cell{}, xlsx.Cell{}, xlsx.Text(w.label(bankPaidOut)+": "+payout.Of.Date.String()))...)
+		w.Row(append(cells, amountCell(payout.Seconds), xlsx.Cell{}, xlsx.Cell{}, xlsx.Text(w.label(payable.BankPaidOut)+": "+payout.Of.Date.String()))...)
 	}
 	return w.Err()
 }

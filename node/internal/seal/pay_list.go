@@ -105,12 +105,7 @@ func (c *payComparison) derivedList(sealed payable.Lines) {
 
 // changedLines describes the first difference between two lists. Like every finding, it leaves out the kinds of absence.
 func changedLines(was, is payable.Lines) string {
-	difference := slices.Clone(is)
-	for _, l := range was {
-		l.Seconds = -l.Seconds
-		l.Days = -l.Days
-		difference.Add(l)
-	}
+	difference := is.Minus(was)
 	if len(difference) == 0 {
 		return "its lines are in another form"
 	}

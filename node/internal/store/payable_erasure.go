@@ -77,7 +77,7 @@ func (db *DB) readErasedPay(ctx context.Context, v *companyView, employee string
 	if err != nil {
 		return nil, err
 	}
-	for _, open := range bank.OpenBefore(attendance.MaxDate, closedDates(periods)) {
+	for _, open := range bank.OpenBefore(attendance.MaxDate, bank.ClosedDates(periods)) {
 		person := []board.Person{{Employee: employee}}
 		span := board.Span{From: open.From, To: open.To}
 		v.queueDays(span, person)

@@ -118,7 +118,7 @@ func (db *DB) queueRecorded(v *companyView, q RunQuery) *payable.Run {
 
 // addOpenDates adds what the accounts of banked overtime pay on the dates of a run that no closed period contains.
 func addOpenDates(run *payable.Run, q RunQuery, periods []payperiod.Period, accounts func(bank.Query) ([]*bank.Account, error)) error {
-	closed := closedDates(periods)
+	closed := bank.ClosedDates(periods)
 	page := bank.Query{
 		Company: q.Company, Among: q.Among, Only: q.Only, Limit: bank.PageSize,
 		From: bank.FirstOpen(q.From, closed), To: min(q.To, q.Today), Today: q.Today,
@@ -143,15 +143,6 @@ func addOpenDates(run *payable.Run, q RunQuery, periods []payperiod.Period, acco
 		more = len(list) == page.Limit
 	}
 	return nil
-}
-
-func closedDates(periods []payperiod.Period) (closed []ledger.Dates) {
-	for _, p := range periods {
-		if p.Closed {
-			closed = append(closed, ledger.Dates{From: p.From, To: p.To})
-		}
-	}
-	return closed
 }
 
 // firstRecordSQL finds the first date with a punch or a day, or from $4 on with a correction that may be waiting for its fold.

@@ -15,8 +15,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/people"
-	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
 // These are among a person's documents. A closed run's record of payouts is named by the run's first date, settled hours by their work
@@ -98,12 +96,8 @@ func (db *DB) readBanks(ctx context.Context, v *companyView, q bank.Query) (*ban
 }
 
 func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
-	var settings []attendance.Settings
-	var correctedFrom attendance.Date
-	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) {
-		settings = s.versions
-		correctedFrom = s.record.NewestRulesFrom()
-	})
+	var stored storedSettings
+	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { stored = *s })
 	v.queuePeriods(&r.periods)
 	if v.from == v.home { // the feed of a moving company is in two regions, and cannot vouch for a subtotal
 		each(v.queue(`SELECT t.next_seq FROM timesheets AS t WHERE HERE(t)`), pgx.RowTo[int64], func(seq *int64) { r.nextSeq = *seq })
@@ -116,23 +110,16 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	}
 	sql += among(&args, r.Among)
 	list, err := v.collect(ctx, scanStaff, sql+` ORDER BY e.employee_id LIMIT $5`, args...)
-	if err != nil || !bank.Exists(settings) {
+	if err != nil || !bank.Exists(stored.versions) {
 		return err
 	}
 
-	r.closed = closedDates(r.periods)
-	company := board.Company{Settings: settings}
-	current := company.On(r.Today)
-	loc, err := zone.Load(current.Zone)
-	if err != nil {
-		return err
-	}
+	r.closed = bank.ClosedDates(r.periods)
 	for i := range list {
 		p := &list[i]
 		a := &bankAccount{Employee: p.ID, Name: p.Name, Team: p.Team, Closed: r.closed}
-		a.LastDays = p.LastDays(people.DatedZones(p, company.Settings, loc, current.Workplace), correctedFrom)
-		if correctedFrom <= attendance.MaxDate { // the previous release charges time off on all dates
-			a.First = bank.FirstDate(settings, p.Postings)
+		if err := a.SetHolder(p, stored.versions, stored.record.Rules, r.Today); err != nil {
+			return err
 		}
 		r.byID[p.ID] = a
 		r.accounts = append(r.accounts, &a.Account)

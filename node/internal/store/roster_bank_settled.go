@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -72,6 +73,15 @@ func (db *DB) settleAccounts(ctx context.Context, v *companyView, q bank.Query, 
 		}
 	}
 	return v.saveDocuments(records, func(key fold.DayKey) (string, string) { return key.Employee, bankSettled + key.Date.String() })
+}
+
+// BookedBanks implements effect.Store.
+func (db *DB) BookedBanks(ctx context.Context, home string, q bank.Query) (accounts []*bank.Account, err error) {
+	_, err = db.readCompany(ctx, home, q.Company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
+		accounts, err = db.bookedBanks(ctx, v, q)
+		return err
+	})
+	return accounts, err
 }
 
 // bookedBanks reads some accounts, and makes them follow the time off as it is booked now.

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -153,4 +154,21 @@ func TestTheUpgradeSettlesWhatThePreviousReleaseWouldPayTwice(t *testing.T) {
 	}
 	s.wantOvertime("ben", 0, 0, "")
 	s.wantOvertime("ben", -40, -1, "2=4.00")
+}
+
+func TestAPreviewShowsWhatTheBankWouldPay(t *testing.T) {
+	t.Parallel()
+	s, _ := newSettlingShop(t)
+	s.closeDays("work", -65, -41, true)
+	if got := s.preview("roster/absences?impact=1", s.expand("employee,kind,date\nben,banked_overtime,<-35>", "")); !strings.Contains(got, "overtime x2 1:00 to 0:00") {
+		t.Errorf("an hour off before the expiry shows\n%s\nwant an hour less of the payout", got)
+	}
+	s.closeDays("expiry", -40, -21, true)
+	for multiplier, want := range map[string]string{":2}": "map[]", ":3}": "map[overtime_hours:2:{0 -4} overtime_hours:3:{0 4}]"} {
+		line, body := s.request(strings.Replace(s.payRules(-70, twiceAfterTwoHours+","+banksNothing), ":2}", multiplier, 1))
+		impact := Call[struct{ Impact effect.Impact }](s, s.Token, line+"&impact=1", body, 200).Impact
+		if len(impact.ClosedChanges) != 1 || len(impact.Changes) != 0 || fmt.Sprint(impact.ClosedChanges[0].Pay.Columns) != want {
+			t.Errorf("paying the hours at %s shows\n%s\nwant only the columns %s", multiplier, &impact, want)
+		}
+	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/payable"
 )
 
 // waitingHours stands beside the export's columns for the time that waits for approval, which no column has.
@@ -24,6 +25,7 @@ type Difference struct {
 	Cleared map[string]int `json:"cleared,omitempty"`
 
 	was, is summary.Summary
+	paidOut payable.Lines // by how much the payouts of banked overtime would rise
 }
 
 // Column is an amount without and with the draft.
@@ -77,6 +79,15 @@ func (d *Difference) finish() {
 	}
 	before := amounts(&d.was)
 	after := amounts(&d.is)
+	for _, l := range d.paidOut {
+		side := after
+		if l.Seconds < 0 {
+			side = before
+			l.Seconds = -l.Seconds
+		}
+		l.Source = payable.Bank
+		l.AddTo(side)
+	}
 	d.Columns = make(map[string]Column)
 	for _, name := range slices.Concat(slices.Collect(maps.Keys(before)), slices.Collect(maps.Keys(after))) {
 		if before[name] != after[name] {

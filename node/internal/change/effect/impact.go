@@ -113,18 +113,21 @@ func (c *Change) addDay(day dayPair, ahead bool) {
 	c.Before.Shifts += int64(len(day.before.Shifts))
 	c.After.Shifts += int64(len(day.after.Shifts))
 
-	part := &c.Pay
 	if ahead {
-		part = &c.Ahead
+		c.Ahead = cmp.Or(c.Ahead, new(Difference))
+		c.Ahead.addDay(day)
+	} else {
+		c.pay().addDay(day)
 	}
-	if *part == nil {
-		*part = new(Difference)
-	}
-	(*part).addDay(day)
 
 	listed := min(len(day.removed), maxRemoved-len(c.Removed))
 	c.Removed = append(c.Removed, day.removed[:listed]...)
 	c.MoreRemoved += len(day.removed) - listed
+}
+
+func (c *Change) pay() *Difference {
+	c.Pay = cmp.Or(c.Pay, new(Difference))
+	return c.Pay
 }
 
 // finish sets the figures, once all days have been added.

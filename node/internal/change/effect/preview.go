@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/wages"
@@ -21,7 +22,8 @@ import (
 	"github.com/punchclock/punchclock/region"
 )
 
-// Store reads the records that a preview copies. A draft of nothing but rules uses only the first five methods.
+// Store reads the records that a preview copies. A draft of nothing but rules uses only the first five methods, and
+// BookedBanks in a company that banks overtime.
 type Store interface {
 	FirstDay(ctx context.Context, home region.Name, company string) (attendance.Date, bool, error)
 	Periods(ctx context.Context, home region.Name, company string) ([]payperiod.Period, error)
@@ -34,6 +36,7 @@ type Store interface {
 	LeavePolicy(ctx context.Context, home, company string) (leave.Policy, error)
 	WageRates(ctx context.Context, home, company string, employees []string) (map[string]wages.Rates, error)
 	LeaveLedgers(ctx context.Context, home string, q leave.LedgerQuery) ([]*leave.Account, error)
+	BookedBanks(ctx context.Context, home string, q bank.Query) ([]*bank.Account, error)
 }
 
 // Scope says whose days are compared, and which of them are past.
@@ -76,6 +79,10 @@ type comparison struct {
 
 	checked, touched map[string]bool
 	open, closed     map[string]*Change
+
+	periods []payperiod.Period
+	drafted attendance.RuleSet
+	banks   map[string]*banking
 }
 
 // Preview folds each day that the draft can alter with and without the draft. It begins with the open pay runs, because they are
@@ -86,6 +93,7 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 		Scope: scope, draft: d, store: store, dates: make(map[string]dates),
 		punches: make(map[string][]attendance.Punch), placed: make(map[attendance.ID]bool),
 		checked: make(map[string]bool), touched: make(map[string]bool), open: make(map[string]*Change), closed: make(map[string]*Change),
+		banks: make(map[string]*banking),
 	}
 	c.Exact = true
 	if scope.Prices != nil {
@@ -98,6 +106,9 @@ func (d *Draft) Preview(ctx context.Context, store Store, scope Scope) (*Impact,
 		c.Exact = false
 		c.uneven = !errors.Is(err, errTooManyDays) // Time can run out in the middle of a window.
 		err = ctx.Err()
+	}
+	if err == nil {
+		err = c.compareBanks()
 	}
 	if err != nil {
 		return nil, err
@@ -117,8 +128,7 @@ func (c *comparison) run(ctx context.Context) error {
 	if !found {
 		first = c.Today
 	}
-	periods, err := c.store.Periods(ctx, c.Home, c.Company)
-	if err != nil {
+	if c.periods, err = c.store.Periods(ctx, c.Home, c.Company); err != nil {
 		return err
 	}
 	if err := c.placePunches(ctx, first); err != nil {
@@ -132,7 +142,7 @@ func (c *comparison) run(ctx context.Context) error {
 		return err
 	}
 
-	firstOpen := min(timesheet.FirstOpen(periods), c.Today)
+	firstOpen := min(timesheet.FirstOpen(c.periods), c.Today)
 	if err := c.compareDays(ctx, span{firstOpen, c.Today - 1}); err != nil {
 		return err
 	}
@@ -254,7 +264,11 @@ func (c *comparison) compareSpans(ctx context.Context, spans []fold.Span) error 
 	if err != nil {
 		return err
 	}
-	drafted, err := c.draft.rules.Rules(sheet.RuleSet)
+	c.drafted = c.draft.rules.Set(sheet.RuleSet)
+	if err := c.readBanks(ctx, spans, &sheet); err != nil {
+		return err
+	}
+	drafted, err := attendance.NewRules(c.drafted)
 	if err != nil {
 		return err
 	}
@@ -274,6 +288,7 @@ func (c *comparison) compareSpans(ctx context.Context, spans []fold.Span) error 
 		if c.Cost != nil {
 			c.compareCosts(rates[t.Employee], version{t, stored, before}, version{edited, drafted, after}, reaches, sheet.Periods)
 		}
+		c.banks[t.Employee].note(version{t, stored, before}, version{edited, drafted, after}, rates[t.Employee])
 		c.Checked += len(before)
 		c.checked[t.Employee] = true
 		removed := removals(before, after, lostPunches(&t, &edited), func() (was, is []attendance.Day) {

@@ -48,6 +48,11 @@ func overlay[T any](stored, put, removed []T, keyOf func(T) key) []T {
 
 // Rules compiles stored rules with the draft applied.
 func (d *Draft) Rules(set *attendance.RuleSet) (*attendance.Rules, error) {
+	return attendance.NewRules(d.Set(set))
+}
+
+// Set returns stored rules with the draft applied.
+func (d *Draft) Set(set *attendance.RuleSet) attendance.RuleSet {
 	var put, removed []attendance.Holiday
 	for _, h := range d.Holidays {
 		if h.Remove {
@@ -61,10 +66,10 @@ func (d *Draft) Rules(set *attendance.RuleSet) (*attendance.Rules, error) {
 		whole := []attendance.Settings{WithWorkplace(d.Settings[i], settings)}
 		settings = overlay(settings, whole, nil, func(s attendance.Settings) key { return key{"", s.EffectiveFrom} })
 	}
-	return attendance.NewRules(attendance.RuleSet{
+	return attendance.RuleSet{
 		Settings:  settings,
 		Upgrades:  set.Upgrades,
 		Schedules: overlay(set.Schedules, d.Schedules, nil, func(s attendance.Schedule) key { return key{s.Name, s.EffectiveFrom} }),
 		Holidays:  overlay(set.Holidays, put, removed, func(h attendance.Holiday) key { return key{h.Calendar, h.Date} }),
-	})
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 )
@@ -245,6 +246,17 @@ func (a *Account) Booked(uses []Use, from attendance.Date) *Account {
 		}
 	}
 	return a.With(differences)
+}
+
+// ClosedDates returns those of the closed periods.
+func ClosedDates(periods []payperiod.Period) (closed []ledger.Dates) {
+	for _, p := range periods {
+		if p.Closed {
+			closed = append(closed, ledger.Dates{From: p.From, To: p.To})
+		}
+	}
+	slices.SortFunc(closed, func(a, b ledger.Dates) int { return cmp.Compare(a.From, b.From) })
+	return closed
 }
 
 // FirstOpen returns the first date from a date on that no closed period contains. The periods must be in order.

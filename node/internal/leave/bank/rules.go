@@ -1,12 +1,17 @@
 package bank
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/internal/people"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
+	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -20,9 +25,27 @@ func Exists(versions []attendance.Settings) bool {
 	})
 }
 
-// FirstDate returns the first date on which a person with these postings has a bank. If she never has one, it returns the company's
+// SetHolder gives an account the dates that follow from its holder's employment and sites, and from the company's settings.
+func (a *Account) SetHolder(p *people.Person, versions []attendance.Settings, upgrades []attendance.Upgrade, today attendance.Date) error {
+	versions = slices.SortedFunc(slices.Values(versions), func(x, y attendance.Settings) int { return cmp.Compare(x.EffectiveFrom, y.EffectiveFrom) })
+	current := (&board.Company{Settings: versions}).On(today)
+	loc, err := zone.Load(current.Zone)
+	if err != nil {
+		return err
+	}
+	// The previous release pays the bank out at a renewal, and charges time off on all dates. Both releases must agree until the
+	// company has the newest rules.
+	correctedFrom := (&upgrade.Record{Rules: upgrades}).NewestRulesFrom()
+	a.LastDays = p.LastDays(people.DatedZones(p, versions, loc, current.Workplace), correctedFrom)
+	if correctedFrom <= attendance.MaxDate {
+		a.First = firstDate(versions, p.Postings)
+	}
+	return nil
+}
+
+// firstDate returns the first date on which a person with these postings has a bank. If she never has one, it returns the company's
 // first, so that her time off still shows as a debt. The versions must be in order, and one of them must have a bank.
-func FirstDate(versions []attendance.Settings, postings []attendance.Posting) attendance.Date {
+func firstDate(versions []attendance.Settings, postings []attendance.Posting) attendance.Date {
 	company := attendance.MaxDate
 	for i := range versions {
 		from := attendance.MinDate // the first version also applies before its date

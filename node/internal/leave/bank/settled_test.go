@@ -1,0 +1,120 @@
+package bank_test
+
+import (
+	"encoding/json/v2"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/people"
+)
+
+// hoursAt is some overtime of a day. With a ratio it is banked.
+type hoursAt struct {
+	hours             int64
+	multiplier, ratio float64
+}
+
+func dayWith(regular int64, overtime ...hoursAt) attendance.Day {
+	day := attendance.Day{Date: firstDate, Inputs: attendance.Inputs{FoldVersion: attendance.FoldVersion}}
+	day.Totals.Worked = regular * 3600
+	for _, o := range overtime {
+		seconds := o.hours * 3600
+		day.Totals.Worked += seconds
+		if o.ratio == 0 {
+			day.Totals.OvertimeDailyRounded += seconds
+			day.OvertimeRates = append(day.OvertimeRates, attendance.OvertimeRate{Multiplier: o.multiplier, RoundedSeconds: seconds})
+			continue
+		}
+		day.Totals.BankedRounded += seconds
+		day.Banked = append(day.Banked, attendance.Banked{
+			Multiplier: o.multiplier, Ratio: o.ratio, Months: 6, Seconds: seconds, RoundedSeconds: seconds, TimeOffSeconds: int64(float64(seconds) * o.ratio),
+		})
+	}
+	return day
+}
+
+func TestSettledHoursAreCompensatedOnce(t *testing.T) {
+	banked := dayWith(8, hoursAt{4, 2, 1})
+	for name, c := range map[string]struct {
+		taken    int64 // hours of time off before the first change
+		versions []attendance.Day
+		want     string // the hours that the day then pays by multiplier, and the balance
+	}{
+		"nothing was used":             {0, []attendance.Day{banked, dayWith(8, hoursAt{4, 2, 0})}, "0=8 2=4 balance=0"},
+		"a part was used":              {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 2, 0})}, "0=8 2=1 balance=0"},
+		"the multiplier rises":         {3, []attendance.Day{banked, dayWith(0, hoursAt{12, 3, 0})}, "2=-3 3=12 balance=0"},
+		"the multiplier falls":         {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 1.5, 0})}, "0=8 1.5=1 balance=0"},
+		"the hours become regular":     {4, []attendance.Day{banked, dayWith(12)}, "0=8 balance=0"},
+		"they stay banked at more":     {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 3, 2})}, "0=8 2=-3 3=3 balance=2"},
+		"the ratio falls":              {6, []attendance.Day{dayWith(8, hoursAt{4, 2, 1.5}), banked}, "0=8 balance=0"},
+		"the work is removed":          {4, []attendance.Day{banked, dayWith(8)}, "0=8 balance=-4"},
+		"half is removed, half paid":   {4, []attendance.Day{banked, dayWith(8, hoursAt{2, 2, 0})}, "0=8 balance=-2"},
+		"removed, and entered again":   {4, []attendance.Day{banked, dayWith(0), dayWith(8, hoursAt{4, 2, 0})}, "0=8 balance=0"},
+		"paid, and banked again":       {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 2, 0}), banked}, "0=8 balance=1"},
+		"changed twice":                {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 3, 1}), dayWith(8, hoursAt{4, 2, 0})}, "0=8 2=1 balance=0"},
+		"paid overtime is not offset":  {2, []attendance.Day{dayWith(8, hoursAt{2, 2, 0}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 2, 0})}, "0=8 2=2 balance=-2"},
+		"each tier finds its own rate": {3, []attendance.Day{dayWith(8, hoursAt{2, 1.5, 1}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 1.5, 0}, hoursAt{2, 2, 0})}, "0=8 2=1 balance=0"},
+	} {
+		account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}}
+		document, err := json.Marshal(c.versions[0])
+		if err != nil || account.AddDay(firstDate, document) != nil {
+			t.Fatal(err)
+		}
+		account = account.With([]bank.Use{{Date: firstDate + 1, Seconds: c.taken * 3600}})
+		pay := summary.OfDay(&c.versions[0])
+		for i := range c.versions[1:] {
+			next := summary.OfDay(&c.versions[i+1])
+			account = account.Changed(map[attendance.Date]bank.Change{firstDate: {Before: pay, After: next}})
+			pay = next
+		}
+		for _, offset := range account.Offsets(firstDate, firstDate) {
+			pay.Add(offset.Pay())
+		}
+		var got []string
+		for _, share := range pay.PaidShares() {
+			got = append(got, fmt.Sprint(share.Multiplier, "=", share.RoundedSeconds/3600))
+		}
+		got = append(got, fmt.Sprint("balance=", account.Statement(firstDate, firstDate+5).Balance/3600))
+		if got := strings.Join(got, " "); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestAnAccountFollowsItsHolder(t *testing.T) {
+	version := func(from attendance.Date, siteBanks bool) attendance.Settings {
+		s := attendance.DefaultSettings("UTC")
+		s.EffectiveFrom = from
+		if siteBanks {
+			pay := &attendance.PayRules{OvertimeBank: &attendance.OvertimeBank{Months: 1}}
+			s.Workplace = &attendance.Workplace{Sites: []attendance.Site{{ID: "banks", Pay: pay}}}
+		}
+		return s
+	}
+	versions := []attendance.Settings{version(firstDate+10, true), version(firstDate, false)}
+	renewed := []attendance.Employment{{To: (firstDate + 30).Time()}, {From: (firstDate + 30).Time(), To: (firstDate + 50).Time()}, {From: (firstDate + 51).Time()}}
+	corrected := func(from attendance.Date) []attendance.Upgrade {
+		return []attendance.Upgrade{{RulesVersion: 6, From: from}}
+	}
+	for name, c := range map[string]struct {
+		moves    attendance.Date // to the site with the bank
+		upgrades []attendance.Upgrade
+		first    attendance.Date
+		leavings int
+	}{
+		"at the site from the start":      {firstDate, corrected(firstDate), firstDate + 10, 1},
+		"moves there later":               {firstDate + 20, corrected(firstDate), firstDate + 20, 1},
+		"renewed before the upgrade":      {firstDate, corrected(firstDate + 40), firstDate + 10, 2},
+		"beside nodes of the old version": {firstDate, nil, 0, 2},
+	} {
+		var a bank.Account
+		holder := people.Person{Periods: renewed, Postings: []attendance.Posting{{From: c.moves, Site: "banks"}}}
+		if err := a.SetHolder(&holder, versions, c.upgrades, firstDate+60); err != nil || a.First != c.first || len(a.LastDays)-1 != c.leavings {
+			t.Errorf("%s: the first date is %s and the last days are %v (%v), want %s and %d leavings", name, a.First, a.LastDays, err, c.first, c.leavings)
+		}
+	}
+}
