@@ -70,15 +70,18 @@ func (p *plan) isAwayForSomeHours() bool {
 }
 
 // awaySeconds returns how much of the shifts' target is covered by whole days, half days and minutes that count as work.
-func (p *plan) awaySeconds() (sum int64) {
+func (p *plan) awaySeconds() int64 { return p.secondsOff(p.settings.TimeOff.IsWork) }
+
+// secondsOff returns how much of the shifts' target is covered by the whole days, half days and minutes of some kinds of absence.
+func (p *plan) secondsOff(counts func(kind string) bool) (sum int64) {
 	var minutes int64
 	for _, a := range p.away {
-		if p.settings.TimeOff.IsWork(a.Kind) {
+		if counts(a.Kind) {
 			minutes += int64(a.Minutes)
 		}
 	}
 	for i, half := range halves {
-		if kind, _ := absenceIn(p.away, half); p.settings.TimeOff.IsWork(kind) {
+		if kind, _ := absenceIn(p.away, half); counts(kind) {
 			sum += p.worth[i]
 		}
 	}

@@ -130,7 +130,8 @@ type overtimePart struct {
 func (w *dayWork) bankOvertime() {
 	t := &w.day.Totals
 	hasOvertime := t.OvertimeDaily+t.OvertimeWeekly+t.OvertimeDailyRounded+t.OvertimeWeeklyRounded > 0
-	if !hasOvertime || (w.own.pay.OvertimeBank == nil && !w.own.settings.offersOvertimeRequests()) {
+	hasChoice := len(w.f.decided[w.own.date].timeOff) > 0
+	if (!hasOvertime && !hasChoice) || (w.own.pay.OvertimeBank == nil && !w.own.settings.offersOvertimeRequests()) {
 		return
 	}
 	exact := w.overtimeParts(t.Worked, func(r ratedWork) []interval { return r.exact })
@@ -141,28 +142,33 @@ func (w *dayWork) bankOvertime() {
 	}
 	w.day.OvertimeByDay = OvertimeByDay{byKind[workingDay], byKind[restDay], byKind[holiday]}
 
-	chosen := total(intersect(w.work, w.f.decided[w.own.date].timeOff))
-	if chooseBanked(exact, chosen) && chosen > 0 {
-		chooseBanked(rounded, math.MaxInt64) // what rounding adds belongs to the work before it
-	} else {
-		chooseBanked(rounded, w.day.Rounding.Round(chosen))
-	}
+	w.chooseBanked(exact, rounded)
 	w.moveToBank(exact, rounded)
 }
 
-// overtimeParts divides either the exact or the rounded overtime, and gives each part the rule that applies to it. Nothing is
-// banked for someone who could not take it, because she is not on the roster or not employed.
-func (w *dayWork) overtimeParts(worked int64, workOf func(ratedWork) []interval) (parts []overtimePart) {
-	bank := w.own.pay.OvertimeBank
+// bank returns the date's rules for banking. It is nil for someone who could not take time off, because she is not on the roster
+// or not employed.
+func (w *dayWork) bank() *OvertimeBank {
 	if !w.f.in.Rostered || !w.own.employed {
-		bank = nil
+		return nil
 	}
+	return w.own.pay.OvertimeBank
+}
+
+// overtimeParts divides either the exact or the rounded overtime, gives each part the rule that applies to it, and banks the parts
+// that need no request.
+func (w *dayWork) overtimeParts(worked int64, workOf func(ratedWork) []interval) (parts []overtimePart) {
 	onHoliday := w.holidayWork(worked)
 	for _, r := range w.ratedOvertime() {
 		add := func(kind dayKind, work []interval) {
-			if total(work) > 0 {
-				parts = append(parts, overtimePart{multiplier: r.multiplier, kind: kind, work: work, rule: bank.on(kind)})
+			if total(work) == 0 {
+				return
 			}
+			part := overtimePart{multiplier: r.multiplier, kind: kind, work: work, rule: w.bank().on(kind)}
+			if part.rule != nil && !part.rule.OnRequest {
+				part.banked = work
+			}
+			parts = append(parts, part)
 		}
 		add(holiday, intersect(workOf(r), onHoliday))
 		add(w.kindOfDay(r.basis), subtract(workOf(r), onHoliday))
@@ -184,24 +190,6 @@ func (w *dayWork) kindOfDay(basis OvertimeBasis) dayKind {
 	default:
 		return restDay
 	}
-}
-
-// chooseBanked sets what is banked of each part. Overtime is the day's last work, wherever the requested hours lie. So a request
-// for time off banks as many seconds as were worked under it, beginning with the earliest overtime. The result says whether
-// those seconds cover all the overtime for which there is a choice.
-func chooseBanked(parts []overtimePart, chosen int64) (all bool) {
-	for i := range parts {
-		part := &parts[i]
-		switch {
-		case part.rule == nil:
-		case !part.rule.OnRequest:
-			part.banked = part.work
-		default:
-			part.banked = subtract(part.work, cutAfter(part.work, 0, min(max(chosen, 0), total(part.work))))
-			chosen -= total(part.work)
-		}
-	}
-	return chosen >= 0
 }
 
 // moveToBank moves the banked work from the day's paid overtime to its banked overtime.

@@ -241,7 +241,7 @@ func (w *dayWork) awaitOpenSessions(date Date) {
 	for i := range near {
 		if s := &near[i]; s.duty == date && s.state == SessionOpen {
 			w.day.Provisional = true
-			w.changesAt(s.limit + 1)
+			w.changesAt(s.latestOut + 1)
 		}
 	}
 }

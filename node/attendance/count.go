@@ -21,7 +21,7 @@ func (w *dayWork) presence() {
 			}
 		case s.state == SessionOpen:
 			w.open = true
-			w.changesAt(s.limit + 1)
+			w.changesAt(s.latestOut + 1)
 		default:
 			w.mark(MarkMissingOut)
 		}

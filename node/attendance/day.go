@@ -127,6 +127,8 @@ type Day struct {
 	Banked []Banked `json:"banked,omitempty"`
 	// OvertimeByDay is set only where the rules have an OvertimeBank, or people can request overtime.
 	OvertimeByDay OvertimeByDay `json:"overtime_by_day,omitzero"`
+	// ApprovedOvertime is in the order of time. Dates before the rules version 6 have none.
+	ApprovedOvertime []ApprovedSpan `json:"approved_overtime,omitempty"`
 }
 
 // OvertimeRate is the overtime at one multiplier. The seconds are time worked, not yet multiplied.

@@ -128,22 +128,30 @@ func compareEvents(a, b event) int {
 	return cmp.Or(cmp.Compare(rank(a.kind), rank(b.kind)), bytes.Compare(a.id[:], b.id[:]))
 }
 
+// sortCorrections finds the corrections that count, and those that concern time outside the shifts.
+func (f *folding) sortCorrections() {
+	if len(f.in.Corrections) == 0 {
+		return
+	}
+	f.active = activeCorrections(f.in.Corrections)
+	f.requests = openRequests(f.in.Corrections)
+	for _, c := range f.active {
+		if c.DecidesTime() {
+			f.decisions = append(f.decisions, c)
+		}
+	}
+}
+
 // applyCorrections applies the accepted corrections to the events. Time shifts of a source are applied first, so that a
 // retime overrides them: a person who states a time means the true time, no matter when the device's clock was found to
 // be wrong.
 func (f *folding) applyCorrections() {
-	active := activeCorrections(f.in.Corrections)
-	f.requests = openRequests(f.in.Corrections)
 	index := make(map[ID]int, len(f.events))
 	for i := range f.events {
 		index[f.events[i].id] = i
 	}
-	for _, c := range active {
+	for _, c := range f.active {
 		switch c.Op {
-		case OpNote:
-			if c.DecidesTime() {
-				f.decisions = append(f.decisions, c)
-			}
 		case OpShift:
 			f.shiftSource(c)
 		case OpAdd:
@@ -157,7 +165,7 @@ func (f *folding) applyCorrections() {
 			}
 		}
 	}
-	for _, c := range active {
+	for _, c := range f.active {
 		i, known := index[c.Target]
 		if !known {
 			continue

@@ -81,6 +81,11 @@ const (
 	ruleDayOff         Rule = "day_off"
 	ruleRatesByPlan    Rule = "rates_by_plan"
 	ruleStatus         Rule = "status"
+
+	rulePlannedOvertime Rule = "planned_overtime"
+	ruleChosenForWeek   Rule = "chosen_for_week"
+	ruleChosenEarlier   Rule = "chosen_earlier"
+	ruleHoursOffWorked  Rule = "hours_off_worked"
 )
 
 // meaning says what each rule has done.
@@ -150,6 +155,11 @@ var meaning = map[Rule]string{
 	ruleDayOff:         "a day off that is not a holiday itself",
 	ruleRatesByPlan:    "the day would be paid differently if rest days and holidays followed the calendar",
 	ruleStatus:         "the status of the day",
+
+	rulePlannedOvertime: "approved overtime, during which punches are expected as in a shift",
+	ruleChosenForWeek:   "time off was chosen for this regular work, so as much of the week's later overtime can be banked",
+	ruleChosenEarlier:   "weekly overtime for which an earlier date's request has chosen time off",
+	ruleHoursOffWorked:  "booked as time off but worked, so it stays in the bank",
 }
 
 // Applied is one application of a rule that shaped a day.

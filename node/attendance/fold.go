@@ -40,6 +40,7 @@ type folding struct {
 	breaks    []breakSpan
 	pressed   []interval // the breaks that have an end
 	parts     []part
+	active    []*Correction // accepted and not cancelled, oldest first
 	decisions []*Correction // about time outside the shifts, oldest first
 	requests  []*Correction // for overtime, if they are undecided or refused
 	decided   map[Date]verdicts
@@ -96,6 +97,7 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).describe,
 	(*dayWork).standby,
 	(*dayWork).presence,
+	(*dayWork).listOvertime,
 	(*dayWork).findStints,
 	(*dayWork).otherSites,
 	(*dayWork).pressedBreaks,
@@ -109,6 +111,7 @@ var stepsOfDay = []func(*dayWork){
 	(*dayWork).worked,
 	(*dayWork).absences,
 	(*dayWork).partialAbsences,
+	(*dayWork).workedHoursOff,
 	(*dayWork).unpaidAbsences,
 	(*dayWork).timeAway,
 	(*dayWork).workOnHoliday,
@@ -187,6 +190,7 @@ type dayWork struct {
 	rated      []ratedWork
 	beyondDay  ratedWork
 	banked     []ratedWork
+	chosen     choice // what the date passes on to its week
 	// tolerated is the work beyond a daily tier that lies within its tolerance.
 	tolerated, toleratedRounded int64
 	// shifts are the plans whose shifts count on this work date. Under some work date rules that includes a shift that

@@ -70,7 +70,7 @@ func (p *pairing) switchesJob(t *tap) bool {
 		return false
 	}
 	s := &f.sessions[p.open[len(p.open)-1]]
-	if s.followed || e.sec > s.limit || p.returnsAfterGap(s, t) {
+	if s.followed || e.sec > s.latestOut || p.returnsAfterGap(s, t) {
 		return false
 	}
 	if s.plan != t.plan && !p.continuesNight(s, t) {
@@ -128,7 +128,7 @@ func (p *pairing) continuesNight(s *session, t *tap) bool {
 	case p.firstOut == nil:
 		return true
 	default:
-		return p.firstOut.kind == punch.Out && f.events[p.firstOut.last].sec <= s.limit
+		return p.firstOut.kind == punch.Out && f.events[p.firstOut.last].sec <= s.latestOut
 	}
 }
 
@@ -141,7 +141,7 @@ func (w *dayWork) stintsOf(s *session) []stint {
 	workplace := p.settings.Workplace
 	end := s.end
 	if s.state == SessionOpen {
-		end = s.limit
+		end = s.latestOut
 	}
 	planned := []stint{{s.start, p.postAt(s.start)}}
 	for i, b := range p.blocks {

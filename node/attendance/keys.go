@@ -68,7 +68,7 @@ func (f *folding) canFollow(before, e *event) bool {
 }
 
 func (f *folding) withinLongestSession(first, e *event) bool {
-	return first != nil && e.sec <= f.plans[first.plan].limitFrom(first.sec)
+	return first != nil && e.sec <= f.plans[first.plan].latestOut(first.sec)
 }
 
 // endBreaksByIn treats a clock-in as the end of a break if the employee is clocked in and on a break.

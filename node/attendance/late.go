@@ -63,7 +63,8 @@ func (s *session) mayBeClockOut(shift interval) bool {
 }
 
 // longSession is 13 hours. A clock-out was probably forgotten if it comes more than shiftMargin after the end of its
-// shift or, in a session without a shift, more than longSession after the clock-in.
+// shift or, in a session without a shift, more than longSession after the clock-in. It is not late before shiftMargin has
+// passed after approved overtime.
 const longSession = 13 * 60 * 60
 
 // lateOuts marks the day if a clock-out came so late that it was probably forgotten (see longSession), unless a
@@ -82,6 +83,12 @@ func (w *dayWork) lateOuts() {
 					since = b.end
 					limit = shiftMargin
 				}
+			}
+		}
+		for _, span := range touching(w.f.plans[s.plan].overtime, interval{s.start, s.end}) {
+			if span.end+shiftMargin > since+limit {
+				since = span.end
+				limit = shiftMargin
 			}
 		}
 		if s.end-since > limit {
@@ -125,7 +132,7 @@ func (w *dayWork) attended(p *plan, shift interval) (first, last *session, open 
 		s := &w.f.sessions[i]
 		end := s.end
 		if s.state == SessionOpen {
-			end = s.limit
+			end = s.latestOut
 		} else if s.out < 0 {
 			end = p.plannedEnd(s)
 		}

@@ -13,7 +13,7 @@ type lateTap struct {
 }
 
 // findLateTaps finds each date's first tap if it has no key, comes in time to end the previous date's last session, and is too
-// early to be the arrival for the shift of its own date.
+// early to be the arrival for the shift or the overtime of its own date.
 func (f *folding) findLateTaps() {
 	for i := 1; i < len(f.sessions); i++ {
 		before := &f.sessions[i-1]
@@ -24,9 +24,8 @@ func (f *folding) findLateTaps() {
 		tap := &f.events[s.in]
 		own := &f.plans[s.plan]
 		keyless := tap.is(punch.Auto) || !own.settings.Pairing.trustsKeys()
-		inTime := tap.sec <= f.plans[before.plan].limitFrom(before.start)
-		arrives := own.isOnDuty() && tap.sec >= own.onDuty.start-arrivalMargin
-		if keyless && !tap.added && !tap.rekinded && inTime && !arrives {
+		inTime := tap.sec <= f.plans[before.plan].latestOut(before.start)
+		if keyless && !tap.added && !tap.rekinded && inTime && !own.expectsArrivalAt(tap.sec) {
 			f.lateTaps = append(f.lateTaps, lateTap{i - 1, s.in})
 		}
 	}

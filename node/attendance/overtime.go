@@ -236,7 +236,7 @@ func (w *dayWork) beyondTargetsOfDuties(tier *OvertimeTier) (excess int64) {
 		case p == w.own && len(p.blocks) == 0:
 			target += w.clockedAway // out of a standard day
 		default:
-			target += min(clockedWhileAway([]*plan{p}, work, target), p.awaySeconds())
+			target += min(clockedWhileAway([]*plan{p}, work, target), p.awaySeconds()) + w.workedHoursOffOf(p, work)
 		}
 		excess += total(intersect(w.work, cutAfter(work, 0, target+int64(tier.AfterMinutes)*60)))
 	}

@@ -10,8 +10,9 @@ import (
 type session struct {
 	in, out int // indexes of events; out is -1 if there is no clock-out
 	plan    int // the plan of the clock-in's date, or the next plan after an early start
-	// limit is the latest time, in Unix seconds, at which a clock-out can still close the session.
-	limit int64
+	// latestOut is the latest time, in Unix seconds, at which a clock-out can still close the session. limit is the same without
+	// approved overtime, and bounds all that is assumed about a session without a clock-out.
+	latestOut, limit int64
 	// start and end bound the time that counts. While the session is open, both are the time of the clock-in.
 	start, end int64
 	state      SessionState
@@ -234,7 +235,7 @@ func (p *pairing) candidate(t *tap) int {
 // a day, because a fold reads no further, and before the next date's shift, to which it would otherwise belong.
 func (f *folding) inTime(s *session, t *tap) bool {
 	out := &f.events[t.last]
-	if out.sec <= s.limit {
+	if out.sec <= s.latestOut {
 		return true
 	}
 	stated := out.stated() || f.events[t.first].stated()
@@ -248,11 +249,14 @@ func (f *folding) begin(in int, rule Rule) int {
 	e := &f.events[in]
 	e.paired = true
 	limit := f.plans[e.plan].limitFrom(e.sec)
+	latestOut := f.plans[e.plan].latestOut(e.sec)
 	if !f.plans[e.plan].settings.Pairing.trustsKeys() && e.plan+1 < len(f.plans) {
-		limit = min(limit, f.plans[e.plan+1].start)
+		next := &f.plans[e.plan+1]
+		limit = min(limit, next.start, max(next.usualStart, e.sec))
+		latestOut = min(latestOut, next.start)
 	}
 	f.sessions = append(f.sessions, session{
-		in: in, out: -1, plan: e.plan, start: e.sec, end: e.sec, state: SessionOpen, limit: limit,
+		in: in, out: -1, plan: e.plan, start: e.sec, end: e.sec, state: SessionOpen, limit: limit, latestOut: latestOut,
 	})
 	f.trace.add(rule, e.plan, entry{punch: e.id, from: e.micro, detail: "in"})
 	return len(f.sessions) - 1

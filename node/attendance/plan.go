@@ -30,6 +30,10 @@ type plan struct {
 	pay      PayRules  // the schedule's, completed by the company's
 	// start is the day boundary: punches from this instant until the next plan's start belong to the date.
 	start int64
+	// usualStart is where the boundary would be without overtime, which is the approved time outside the shifts that reaches into
+	// the date.
+	usualStart int64
+	overtime   []interval
 	// roster is the span of the shifts as they were planned. Three further spans say what is left of it:
 	//   - owed, after holidays and the limits of the employment. Lunches belong to it.
 	//   - onDuty, after leave too. Pay follows it, so time away that counts as work does not shorten it.
@@ -106,7 +110,10 @@ func (f *folding) planDates() {
 		if i > 0 {
 			f.plans[i].start = max(f.plans[i].start, f.plans[i-1].start)
 		}
+		f.plans[i].usualStart = f.plans[i].start
 	}
+	f.sortCorrections()
+	f.planOvertime()
 }
 
 // planOn works out what the employee was supposed to work on a date. Timesheets, leave, the rota and calendars all depend
@@ -291,11 +298,7 @@ func (f *folding) employmentAt(shift interval) (period interval) {
 // shifts are too close for that, the boundary lies halfway between them, so that a punch belongs to the nearest shift.
 func (f *folding) boundary(i int) int64 {
 	p := &f.plans[i]
-	clock := p.settings.DayBoundary
-	if p.schedule != nil && p.schedule.DayBoundary != nil {
-		clock = *p.schedule.DayBoundary
-	}
-	standard := p.date.at(clock, p.loc)
+	standard := p.standardStart()
 	at := standard
 	before := i > 0 && f.plans[i-1].hasRoster
 	after := p.hasRoster
@@ -319,8 +322,18 @@ func (f *folding) boundary(i int) int64 {
 	if i > 0 {
 		at = aroundStandby(at, &f.plans[i-1], p)
 	}
-	return min(max(at, standard-maxMove), standard+maxMove)
+	return withinMaxMove(at, standard)
 }
+
+// standardStart returns the configured day boundary.
+func (p *plan) standardStart() int64 {
+	if p.schedule != nil && p.schedule.DayBoundary != nil {
+		return p.date.at(*p.schedule.DayBoundary, p.loc)
+	}
+	return p.date.at(p.settings.DayBoundary, p.loc)
+}
+
+func withinMaxMove(at, standard int64) int64 { return min(max(at, standard-maxMove), standard+maxMove) }
 
 // dateOfSpan applies the rule for the work date to a span that begins on date.
 func dateOfSpan(rule WorkDate, span interval, date Date, loc *time.Location) Date {

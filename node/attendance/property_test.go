@@ -43,6 +43,7 @@ func draw(t *rapid.T) *world {
 	for range rapid.IntRange(0, 4).Draw(t, "corrections") {
 		g.correction()
 	}
+	g.overtimeRequests()
 	g.w.now = g.instant("now").Add(time.Duration(rapid.IntRange(0, 20*24).Draw(t, "later")) * time.Hour)
 	g.w.line.Sources[0].CompleteUntil = g.w.now.Add(-time.Duration(rapid.IntRange(0, 100).Draw(t, "silent")) * time.Minute)
 	return g.w
@@ -122,6 +123,18 @@ func (g *generator) correction() {
 		c.Until = c.From.Add(24 * time.Hour)
 	}
 	g.w.correct(c)
+}
+
+// overtimeRequests lets the rules version 6 begin before or among the punches, and adds requests that can move a day boundary.
+func (g *generator) overtimeRequests() {
+	g.w.set.Upgrades = []attendance.Upgrade{{RulesVersion: 6, From: mustDate(g.t, pick(g, "upgrade", wideFrom, "2026-10-22"))}}
+	for range rapid.IntRange(0, 4).Draw(g.t, "requests") {
+		from := g.instant("request")
+		g.w.correct(attendance.Correction{
+			Op: attendance.OpNote, Source: attendance.RequestedTimeOff, WorkDate: attendance.DateOf(from),
+			From: from, Until: from.Add(time.Hour * pick[time.Duration](g, "hours", 2, 8, 25)),
+		})
+	}
 }
 
 // wide folds all dates that a generated punch can touch.

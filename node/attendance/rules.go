@@ -56,6 +56,9 @@ func (r *Rules) VersionOn(d Date) int {
 	return version
 }
 
+// hasRules6 reports whether the corrections of the rules version 6 apply to a date.
+func (f *folding) hasRules6(d Date) bool { return f.rules.VersionOn(d) >= 6 }
+
 type settings struct {
 	Settings
 	loc    *time.Location

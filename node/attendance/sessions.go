@@ -33,11 +33,12 @@ func (f *folding) endSessions() {
 		if s.state == SessionOpen && s.followed {
 			s.state = SessionMissingOut
 			s.limit = min(s.limit, floorDiv(s.next, 1e6))
+			s.latestOut = min(s.latestOut, floorDiv(s.next, 1e6))
 			f.trace.add(ruleNextIn, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6, until: s.next})
 		}
-		if s.state == SessionOpen && now > s.limit {
+		if s.state == SessionOpen && now > s.latestOut {
 			s.state = SessionMissingOut
-			f.trace.add(ruleLongest, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6, until: s.limit * 1e6})
+			f.trace.add(ruleLongest, s.plan, entry{punch: f.events[s.in].id, from: s.start * 1e6, until: s.latestOut * 1e6})
 		}
 		if s.state != SessionMissingOut {
 			continue
@@ -185,7 +186,7 @@ func (f *folding) pairBreaks() {
 // search is enough, because it is called at most once for each date.
 func (f *folding) inOneSession(first, second int) bool {
 	return slices.ContainsFunc(f.sessions, func(s session) bool {
-		end := s.limit
+		end := s.latestOut
 		if s.state == SessionClosed {
 			end = max(s.end, f.events[s.out].sec)
 		}

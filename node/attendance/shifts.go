@@ -227,8 +227,8 @@ func without(span, middle interval, part Part) interval {
 	return span
 }
 
-// limitFrom returns the latest time at which a clock-out can close a session that starts at start. That is normally after
-// LongestSessionMinutes, but a long shift extends it to shiftMargin after the shift's end.
+// limitFrom returns the latest time at which a session that starts at start can end without approved overtime. That is normally
+// after LongestSessionMinutes, but a long shift extends it to shiftMargin after the shift's end.
 func (p *plan) limitFrom(start int64) int64 {
 	longest := int64(p.settings.LongestSessionMinutes) * 60
 	if p.onDuty.length() >= longSession && !p.stated.Flexible && start >= p.onDuty.start-shiftMargin {

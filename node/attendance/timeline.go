@@ -33,6 +33,8 @@ type Timeline struct {
 	// AllSources are all sources of the company. A date at a site waits for that site's kiosks, even if the employee has
 	// never used them.
 	AllSources []Source
+	// BankedKind is the kind of absence that stands for BankedOvertime, if the kinds have other names, as in a sealed statement.
+	BankedKind string
 }
 
 // ID is the id of a punch or of a correction. It is written in its canonical form of 36 characters.

@@ -30,6 +30,17 @@ func (r *Rules) firstDate(d Date) Date {
 	return d.weekStart(time.Weekday(r.settings[0].WeekStart))
 }
 
+// WeeksOf returns the first dates of the workweeks that have d. They differ only where the last old week overlaps the first new one
+// after a change of Settings.WeekStart. The date then counts in the old week, and what is no overtime there also counts towards the
+// limit of the new week.
+func (r *Rules) WeeksOf(d Date) (old, latest Date) {
+	latest = r.firstDate(d)
+	if old = r.sumsFrom(d); d < old+7 {
+		return old, latest
+	}
+	return latest, latest
+}
+
 // sumsFrom returns the first date whose time counts for the weekly rules of d.
 func (r *Rules) sumsFrom(d Date) Date {
 	first := r.firstDate(d)
@@ -47,6 +58,8 @@ type weekSums struct {
 	first                                       Date
 	worked, regular, regularRounded, daysWorked int64
 	timeOff, tolerated, toleratedRounded        int64
+	// chosen is the work for which time off was chosen, and which has not banked any overtime yet.
+	chosen choice
 }
 
 // addUncounted adds what only a standard week needs to know about a date.
@@ -67,4 +80,7 @@ func (s *weekSums) carry(w *dayWork) {
 	s.regular += t.Worked - t.OvertimeDaily - t.OvertimeWeekly - t.Banked
 	s.regularRounded += d.Rounding.Round(t.Worked) - t.OvertimeDailyRounded - t.OvertimeWeeklyRounded - t.BankedRounded
 	s.daysWorked += min(t.Worked, 1)
+	// The old week uses its earliest choices first, and what it has used is not there for the new week.
+	s.chosen.exact = min(s.chosen.exact+w.chosen.exact, w.week.chosen.exact)
+	s.chosen.rounded = min(s.chosen.rounded+w.chosen.rounded, w.week.chosen.rounded)
 }

@@ -199,7 +199,8 @@ func behindPage(span *board.Span, people []board.Person, more bool) fold.Settlem
 
 // me answers GET /v1/me with an employee's own days, totals and corrections, including requested corrections.
 func (a *API) me(c *call) (reply, error) {
-	p := c.parameters("from", "to", "fresh")
+	p := c.parameters("from", "to", "fresh", "overtime_from", "overtime_until")
+	overtime := correction.Input{Employee: c.caller.Employee, From: p.text("overtime_from"), Until: p.text("overtime_until")}
 	co, s, people, _, err := a.readSpan(c, p, board.Scope{Company: c.caller.Company, Employee: c.caller.Employee}, 1, "")
 	if err != nil {
 		return reply{}, err
@@ -211,7 +212,11 @@ func (a *API) me(c *call) (reply, error) {
 
 		Latest []attendance.Stamp `json:"latest_punches,omitzero"`
 		wireOvertimeRequests
-	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []correction.Entry{}, nil, co.overtimeRequests(latestSite(&people[0]))}
+		TimeOffAllowed *bool `json:"time_off_allowed,omitzero"`
+	}{newWireDays(&co, &s, &people[0]), newWireTotals(&co, &people[0], &s), []correction.Entry{}, nil, co.overtimeRequests(latestSite(&people[0])), nil}
+	if body.TimeOffAllowed, err = a.allowsTimeOff(c, overtime); err != nil {
+		return reply{}, err
+	}
 	if body.Latest, err = a.latestPunches(c, a.freshness(p)); err != nil {
 		return reply{}, err
 	}

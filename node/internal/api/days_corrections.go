@@ -7,6 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -44,6 +45,42 @@ func (a *API) correct(c *call) (reply, error) {
 		parsed.Author = c.caller.Subject
 		return change.Correction{Employee: w.Employee, Correction: parsed}, err
 	})
+}
+
+// allowsTimeOff reports whether a request for the overtime of w may choose time off, so that a form need not offer what would be
+// refused. It returns nil if w has no times.
+func (a *API) allowsTimeOff(c *call, w correction.Input) (allowed *bool, err error) {
+	if w.From == "" && w.Until == "" {
+		return nil, nil
+	}
+	w.ID = punch.IDAt(c.at).String()
+	w.Op = string(attendance.OpNote)
+	w.Source = attendance.RequestedTimeOff
+	w.Reason = "none yet"
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		loc, err := a.zoneOfCorrection(c, home, &w)
+		if err != nil {
+			return err
+		}
+		request, err := w.Parse(loc)
+		request.Decision = attendance.Requested
+		request.Author = c.caller.Subject
+		request.MadeAt = c.at
+		if err != nil || correction.Validate(w.Employee, &request) != nil {
+			return punch.InvalidField("overtime_from", "must be a time that is at most one day before overtime_until, such as 2027-01-08T18:00")
+		}
+		span := fold.Span{Employee: w.Employee, From: request.WorkDate, To: request.WorkDate}
+		sheet, err := a.store.Sheet(c.ctx, region.Name(home), c.caller.Company, span)
+		if err != nil {
+			return err
+		}
+		rules, err := attendance.NewRules(*sheet.RuleSet)
+		if err == nil {
+			allowed = new(len(sheet.Rows) > 0 && attendance.CheckTimeOff(sheet.Rows[0].Timeline, rules, request) == nil)
+		}
+		return err
+	})
+	return allowed, err
 }
 
 // answerCorrection applies the correction or the decision that translate returns, and responds with the correction's state.

@@ -149,7 +149,7 @@ type decision struct {
 	workplaces map[attendance.Date]*attendance.Workplace // the cache of workplaceFrom
 }
 
-// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues,
+// Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues, a *NeedsPlan,
 // a *NeedsBalance, a *NeedsRota, a *NeedsLeave or a *NeedsPaidOut, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single

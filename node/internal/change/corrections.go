@@ -48,6 +48,9 @@ func (c Correction) decide(d *decision) error {
 	if rule := d.stored.settingsOn(c.WorkDate).OutsideShift; correction.RequestsOvertime(&c.Correction) && (rule == nil || !rule.OvertimeRequests) {
 		return refuse(punch.Conflict, "source", "the company takes no requests for overtime on %s; its setting is outside_shift.overtime_requests", c.WorkDate)
 	}
+	if err := d.checkTimeOff(correction.Entry(c)); err != nil {
+		return err
+	}
 	if c.Decision == attendance.Requested {
 		if err := correction.CheckOpenRequests(d.stored.OpenRequests); err != nil {
 			return err
@@ -57,6 +60,27 @@ func (c Correction) decide(d *decision) error {
 	d.plan.Correction = correction.Entry(c)
 	d.next.Corrections[c.ID] = d.plan.Correction
 	return nil
+}
+
+// NeedsPlan is the error with which Decide asks for the company's rules and for one person's timeline.
+type NeedsPlan struct{ fold.Span }
+
+func (n *NeedsPlan) Error() string { return "the plan of " + n.Employee + " is not loaded" }
+
+// checkTimeOff refuses to make or to accept a request for time off whose overtime would be paid. It is asked again at the
+// acceptance, because the rules or the plan may have changed since the request.
+func (d *decision) checkTimeOff(e correction.Entry) error {
+	if e.Op != attendance.OpNote || e.Source != attendance.RequestedTimeOff || e.Decision == attendance.Refused {
+		return nil
+	}
+	if !d.stored.PlanLoaded {
+		return &NeedsPlan{fold.Span{Employee: e.Employee, From: e.WorkDate, To: e.WorkDate}}
+	}
+	rules, err := d.rules()
+	if err != nil {
+		return err
+	}
+	return attendance.CheckTimeOff(d.stored.Timelines[e.Employee], rules, e.Correction)
 }
 
 // checkCorrects refuses an employee outside the actor's reach. Unlike checkReach it accepts someone who is not on the
@@ -111,6 +135,9 @@ func (c CorrectionDecision) decide(d *decision) error {
 	if !replayed {
 		decided.MadeAt = d.stored.Now
 		correction.Decide(&entry, decided)
+		if err := d.checkTimeOff(entry); err != nil {
+			return err
+		}
 		d.next.Corrections[c.Correction] = entry
 	}
 	d.plan.Correction = entry

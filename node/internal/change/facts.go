@@ -139,6 +139,7 @@ type Facts struct {
 	Balance     *Balance // loaded only in response to a NeedsBalance
 	LeaveLoaded bool     // set in response to a NeedsLeave
 	RotaLoaded  bool     // set in response to a NeedsRota
+	PlanLoaded  bool     // set in response to a NeedsPlan
 
 	// Corrections and pay periods.
 

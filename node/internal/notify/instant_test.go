@@ -179,6 +179,11 @@ var stories = []struct{ name, schedule, punches, want string }{
 	{"absent", "usual", "", "02:02"},
 	{"forgets to clock out", "usual", "in 01:58", "05:05"},
 	{"forgets it after her overtime", "usual", "in 01:58", "05:25"},
+	{"forgets it after long overtime", "usual", "in 01:58", "07:20"},
+	{"leaves after long overtime", "usual", "in 01:58,out 07:16", ""},
+	{"forgets it after overtime on a day off", "off", "in 03:58", "06:05"},
+	{"misses overtime on a day off", "off", "", "04:02"},
+	{"is late for overtime before her shift", "usual", "in 01:45,out 05:00", "01:32"},
 	{"forgets it in a break", "usual", "in 01:58,break_start 04:00", "05:05"},
 	{"left early", "usual", "in 01:58,out 03:00", ""},
 	{"her phone is offline, and its worker says so", "usual", "in 01:58 02:30,out 05:00", "02:02"},
@@ -206,6 +211,8 @@ func newMorning(t *testing.T, dice *rand.Rand) *morning {
 	}
 	m.settings.TimeOff = &attendance.TimeOffPay{Worked: []string{"trip"}}
 	set := attendance.RuleSet{Settings: []attendance.Settings{m.settings}, Holidays: []attendance.Holiday{{Calendar: "feasts", Date: today, Name: "Fair", Part: "full"}}}
+	set.Upgrades = []attendance.Upgrade{{RulesVersion: 6, From: attendance.MinDate}}
+	set.Schedules = []attendance.Schedule{{Name: "off", EffectiveFrom: today, CycleStart: today, Cycle: []*attendance.Shift{nil}}}
 	for name, shift := range map[string]string{
 		"usual": `"start":"02:00","end":"05:00"`, "holiday": `"start":"02:00","end":"05:00"`, "later": `"start":"03:15","end":"05:00"`,
 		"flexible": `"start":"02:00","end":"05:00","flexible":true`, "window": `"start":"02:00","end":"05:00","start_window_minutes":30`,
@@ -229,11 +236,20 @@ func newMorning(t *testing.T, dice *rand.Rand) *morning {
 			Company: "shop", Employee: fmt.Sprint("e", i), From: today, To: today, Rostered: true,
 			Assignments: []attendance.Assignment{{From: today, Schedule: story.schedule}},
 		}
+		approve := func(source, from, until string) {
+			w.Corrections = []attendance.Correction{{
+				Op: attendance.OpNote, Source: source, Decision: attendance.Accepted, WorkDate: today, From: at(from), Until: at(until),
+			}}
+		}
 		switch story.name {
 		case "forgets it after her overtime":
-			w.Corrections = []attendance.Correction{{
-				Op: attendance.OpNote, Source: attendance.ApprovedTime, Decision: attendance.Accepted, WorkDate: today, From: at("05:00"), Until: at("05:20"),
-			}}
+			approve(attendance.ApprovedTime, "05:00", "05:20")
+		case "forgets it after long overtime", "leaves after long overtime":
+			approve(attendance.RequestedOvertime, "05:00", "07:15")
+		case "forgets it after overtime on a day off", "misses overtime on a day off":
+			approve(attendance.RequestedOvertime, "04:00", "06:00")
+		case "is late for overtime before her shift":
+			approve(attendance.RequestedOvertime, "01:30", "02:00")
 		case "on leave":
 			w.Absences = []attendance.Absence{{Date: today, Kind: "vacation", Part: "full"}}
 		case "on a trip":

@@ -38,26 +38,36 @@ func (k Kind) isReminder() bool { return k == WindowOpen || k == RemindIn || k =
 func remindersOf(day *attendance.Day) (list []*Notice) {
 	add := func(kind Kind, from, until time.Time) {
 		ref := strconv.FormatInt(from.Unix(), 10) // a shift that a manager moves gets its reminder again
+		if slices.ContainsFunc(list, func(n *Notice) bool { return n.Kind == kind && n.Ref == ref }) {
+			return
+		}
 		list = append(list, &Notice{
 			Employee: day.Employee, Kind: kind, Ref: ref, From: day.Date, To: day.Date,
 			Day: day, period: period{from, until},
 		})
 	}
+	planned := plannedWork(day)
+	remindOut := func(end time.Time) {
+		if day.Status == attendance.OnBreak && slices.ContainsFunc(planned, func(other period) bool { return other.until.After(end) }) {
+			return // A break is one way to punch the time until further work.
+		}
+		if after := planned.outReminder(end); clockedInAt(day).Before(end) && after.from.Before(after.until) {
+			add(RemindOut, after.from, after.until)
+		}
+	}
+	for _, overtime := range day.ApprovedOvertime {
+		if isAtWork(day) {
+			remindOut(overtime.End)
+		} else if !planned.leadsInto(overtime.Start) && missesOvertime(day, overtime) {
+			add(RemindIn, overtime.Start.Add(remindInAfter), overtime.End)
+		}
+	}
 	ordinary := len(day.Absences) == 0 && day.Holiday == ""
 	for i := range day.Shifts {
 		shift := &day.Shifts[i]
 		switch {
-		case day.Status == attendance.OnBreak && i+1 < len(day.Shifts):
-			// A break is one way to punch the time between two shifts.
 		case isAtWork(day):
-			due := shift.End.Add(remindOutAfter)
-			until := due.Add(remindOutFor)
-			if i+1 < len(day.Shifts) && day.Shifts[i+1].Start.Before(until) {
-				until = day.Shifts[i+1].Start
-			}
-			if clockedInAt(day).Before(shift.End) {
-				add(RemindOut, due, until)
-			}
+			remindOut(shift.End)
 		case i == 0 && day.Status == attendance.Expected && shift.LatestStart != nil && ordinary:
 			add(WindowOpen, shift.Start.Add(remindInAfter), *shift.LatestStart)
 		case i == 0 && day.Status == attendance.Absent, i > 0 && ordinary && misses(day, i):
@@ -65,6 +75,46 @@ func remindersOf(day *attendance.Day) (list []*Notice) {
 		}
 	}
 	return list
+}
+
+// work is a day's shifts and approved overtime, in any order.
+type work []period
+
+func plannedWork(day *attendance.Day) (list work) {
+	for _, shift := range day.Shifts {
+		list = append(list, period{shift.Start, shift.End})
+	}
+	for _, overtime := range day.ApprovedOvertime {
+		list = append(list, period{overtime.Start, overtime.End})
+	}
+	return list
+}
+
+// outReminder returns when to remind someone who is still clocked in after an end. That is only until further work begins, and so
+// never if the work goes on.
+func (w work) outReminder(end time.Time) period {
+	due := end.Add(remindOutAfter)
+	reminder := period{due, due.Add(remindOutFor)}
+	for _, other := range w {
+		if other.until.After(end) && other.from.Before(reminder.until) {
+			reminder.until = other.from
+		}
+	}
+	return reminder
+}
+
+// leadsInto reports whether earlier work lasts until a start, for which no clock-in is then needed.
+func (w work) leadsInto(start time.Time) bool {
+	return slices.ContainsFunc(w, func(other period) bool {
+		return other.from.Before(start) && !other.until.Add(remindOutAfter).Before(start)
+	})
+}
+
+// missesOvertime reports whether a day has no punch that could be for some approved overtime.
+func missesOvertime(day *attendance.Day, overtime attendance.ApprovedSpan) bool {
+	came := slices.ContainsFunc(day.Sessions, func(s attendance.Session) bool { return s.Out == nil || s.End.After(overtime.Start) })
+	explained := len(day.Unpaired) == 0 && day.Inputs.Punches <= 2*(len(day.Sessions)+len(day.Breaks))
+	return day.Status != attendance.NotEmployed && explained && !came
 }
 
 func isAtWork(day *attendance.Day) bool {
@@ -126,7 +176,8 @@ func (c *Company) confirm(n *Notice, person Folded, now time.Time) *Notice {
 	return nil
 }
 
-// worksOvertime reports whether the person has asked or is allowed to work outside her shift at this time.
+// worksOvertime reports whether the person has asked or is allowed to work outside her shift at this time. Her day lists neither
+// an undecided request, nor any approval before the rules version 6.
 func (f Folded) worksOvertime(now time.Time) bool {
 	return slices.ContainsFunc(f.Corrections, func(c attendance.Correction) bool {
 		wanted := c.DecidesTime() && c.Source != attendance.DeclinedTime && c.Decision != attendance.Refused

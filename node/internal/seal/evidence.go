@@ -80,7 +80,7 @@ func (v *Evidence) Statement(e *LogEntry, t *attendance.Timeline) (active bool, 
 		}
 	}
 	// The fold comes before the punches are copied into the statement, so that a flood does not need memory for both at once.
-	days, err := e.fold(rules, punches)
+	days, err := e.foldWithHiddenKinds(rules, punches)
 	s.Punches = make([]Punch, len(punches))
 	for i := range punches {
 		s.Punches[i] = v.punch(t.Employee, punches[i])

@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"reflect"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -15,6 +16,22 @@ func (e *LogEntry) kindReferences() map[string]string {
 		}
 	}
 	return references
+}
+
+// foldWithHiddenKinds folds a new statement. The fold must know which kind is time off for overtime, because work shortens such
+// time off. That would tell an inspector what the absence was, so the statement names the kind only if its hours depend on it.
+func (e *LogEntry) foldWithHiddenKinds(rules *attendance.Rules, punches []attendance.Punch) ([]attendance.Day, error) {
+	days, err := e.fold(rules, punches)
+	banked := e.kindReferences()[attendance.BankedOvertime]
+	if err != nil || banked == "" {
+		return days, err
+	}
+	e.Statement.Rules.BankedKind = banked
+	named, err := e.fold(rules, punches)
+	if reflect.DeepEqual(DaysOf(named), DaysOf(days)) {
+		e.Statement.Rules.BankedKind = ""
+	}
+	return named, err
 }
 
 // hideListedKinds replaces the kinds of absence in the settings with their references, and drops those that have none. The

@@ -82,6 +82,8 @@ type Rules struct {
 	Holidays  []attendance.Holiday  `json:"holidays,omitempty"`
 	Upgrades  []attendance.Upgrade  `json:"upgrades,omitempty"`
 	ChangedAt time.Time             `json:"changed_at,omitzero"` // when the latest of them was saved
+	// BankedKind is the reference that stands for time off for overtime. It is set only if work has covered some of that time off.
+	BankedKind string `json:"banked_kind,omitempty"`
 }
 
 func (r *Rules) compile() (*attendance.Rules, error) {
@@ -169,7 +171,7 @@ func (e *LogEntry) fold(rules *attendance.Rules, punches []attendance.Punch) (_ 
 	s := e.Statement
 	t := attendance.Timeline{
 		Company: e.Company, Employee: s.Employee, From: e.From, To: e.To, Punches: punches, Rostered: s.Plan.Rostered,
-		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings,
+		Employments: s.Plan.Employments, Assignments: s.Plan.Assignments, Postings: s.Plan.Postings, BankedKind: s.Rules.BankedKind,
 	}
 	zones := zone.Of(s.ZoneVersion)
 	if zones != zone.Current() {

@@ -82,6 +82,7 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 	}
 	for {
 		plan, err := change.Decide(r, l.Facts, c)
+		var planned *change.NeedsPlan
 		var hours *change.NeedsHours
 		var colleagues *change.NeedsColleagues
 		var balance *change.NeedsBalance
@@ -97,6 +98,8 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		case errors.As(err, &rota):
 			l.RotaLoaded = true
 			err = l.loadTimelines(ctx, rota.Spans)
+		case errors.As(err, &planned):
+			err = l.loadPlan(ctx, planned)
 		case errors.As(err, &leave):
 			err = l.loadLeaveNear(ctx, leave)
 		default:

@@ -325,6 +325,13 @@ func (l *factLoader) loadLeaveNear(ctx context.Context, n *change.NeedsLeave) er
 	return l.loadTimelines(ctx, spans)
 }
 
+// loadPlan reads a person's timeline with all rules. A program's decision about a request has not read the settings yet.
+func (l *factLoader) loadPlan(ctx context.Context, n *change.NeedsPlan) error {
+	l.PlanLoaded = true
+	l.queueRules(false, false)
+	return l.loadTimelines(ctx, []fold.Span{n.Span})
+}
+
 // loadTimelines reads the timelines and stored shifts of the spans, with the schedules and holidays. It is the last step
 // of load, so it sends the queued statements even if there are no spans.
 func (l *factLoader) loadTimelines(ctx context.Context, spans []fold.Span) error {

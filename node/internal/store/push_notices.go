@@ -49,8 +49,12 @@ WHERE h.crdb_region = $1::text::crdb_internal_region AND h.moving_from IS NULL`
 
 	// remindableDaysSQL reads the unfinished days of the dates $4, for everyone if $5 is set, and otherwise for the people $6.
 	remindableDaysSQL = `SELECT d.employee_id, d.work_date, d.document FROM days AS d WHERE HERE(d) AND d.work_date = ANY ($4::date[])
-		AND d.fold_again_at IS NOT NULL AND d.status NOT IN ('off', 'leave', 'holiday', 'not_employed')
-		AND ($5 OR d.employee_id = ANY ($6::text[]))`
+		AND d.fold_again_at IS NOT NULL AND ($5 OR d.employee_id = ANY ($6::text[]))
+		AND (d.status NOT IN ('off', 'leave', 'holiday', 'not_employed') OR ` + mayHaveOvertime + `)`
+	// mayHaveOvertime finds the days without a shift that can have approved overtime, which a stored day does not show to SQL. The
+	// limit keeps it a lookup by key.
+	mayHaveOvertime = `(SELECT c.op FROM corrections AS c WHERE HERE(c) AND c.employee_id = d.employee_id
+		AND c.work_date = ANY ($4::date[]) AND c.op = 'note' LIMIT 1) IS NOT NULL`
 )
 
 // WatchedCompanies implements notify.InstantStore.

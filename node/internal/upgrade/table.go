@@ -38,7 +38,9 @@ type Row struct {
 // Table lists everything that waits for the Newest version. Tests fail for a route, a member or a column that is neither known
 // to PreviousRelease nor listed here. The next release empties the table, and deletes the conditions that name its features.
 var Table = []Row{
-	{Feature: CorrectedRules, Members: []string{RecordDocument, "statements.rules.upgrades"}},
+	{Feature: CorrectedRules, Members: []string{
+		RecordDocument, "statements.rules.upgrades", "statements.rules.banked_kind", "days.approved_overtime",
+	}},
 	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
 	{Feature: MisplacedPunches, Routes: []string{"POST /v1/pay-runs/misplaced-punches"}},
 	{Feature: LayoutExcludes, Members: []string{"company_documents/export_layouts.*.excludes"}},

@@ -81,3 +81,24 @@ func TestAnApprovalInAdvancePaysWhatIsThenWorked(t *testing.T) {
 		t.Errorf("the inbox has %v, although she did not request the hour before her shift", waiting)
 	}
 }
+
+func TestThePhoneOffersTimeOffOnlyWhereItIsAllowed(t *testing.T) {
+	t.Parallel()
+	s := newPlant(t, newShop)
+	zone := api[struct{ Zone string }](s.shop, s.token, "GET /v1/company", nil, 200).Zone
+	s.Post("/v1/roster/settings?rebuild=1", object{
+		"effective_from": s.dateOn(0), "zone": zone, "outside_shift": object{"overtime_requests": true},
+		"pay": object{"overtime_bank": object{"months": 6, "rest_days": object{"ratio": 1, "on_request": true}}},
+	})
+	s.Post("/v1/shifts?rebuild=1", object{"changes": []object{{"employee": "anna", "date": s.dateOn(7), "off": true}}})
+	p := s.open("/", s.TokenOf("employee", "anna"))
+	p.hit("Hours")
+	p.hit("Request overtime")
+	p.enter("Day", s.dateOn(3))
+	p.enter("From", "14:00")
+	p.enter("Until", "16:00")
+	p.sees("Overtime at this time is always paid")
+	p.await(`document.querySelector("dialog [type=checkbox]").disabled`)
+	p.enter("Day", s.dateOn(7))
+	p.await(`!document.querySelector("dialog [type=checkbox]").disabled`)
+}

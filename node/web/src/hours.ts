@@ -9,14 +9,27 @@ export const afterShift = 3 * 3_600_000;
 /** Gives the last moment at which a clock-out still ends a session that began at a time. */
 export type Deadline = (start: number) => number;
 
-/** Sessions last as long as the company allows, or until three hours after shifts that need longer. */
-export function deadlineOf(days: { shifts?: Schemas["PlannedShift"][] }[], longestMinutes = 16 * 60): Deadline {
+type Planned = Pick<Schemas["Day"], "shifts" | "approved_overtime">;
+
+/** Sessions last as long as the company allows, or until three hours after shifts or approved overtime that need longer. */
+export function deadlineOf(days: Planned[], longestMinutes = 16 * 60): Deadline {
   const longest = longestMinutes * 60_000;
   const long = days
     .map(({ shifts = [] }) => ({ from: Date.parse(shifts[0]?.start ?? ""), to: Date.parse(shifts.at(-1)?.end ?? "") }))
     .filter(({ from, to }) => to + afterShift - from >= longest);
-  return (start) =>
-    Math.max(start + longest, (long.findLast(({ from, to }) => from - afterShift <= start && start < to)?.to ?? 0) + afterShift);
+  return (start) => {
+    let last = Math.max(start + longest, (long.findLast(({ from, to }) => from - afterShift <= start && start < to)?.to ?? 0) + afterShift);
+    for (const { shifts = [], approved_overtime: overtime = [] } of days) {
+      for (const span of overtime) {
+        const end = Date.parse(span.end);
+        if (end <= start || Date.parse(span.start) > last) continue;
+        const reachesShifts = end + afterShift >= Date.parse(shifts[0]?.start ?? "");
+        const due = Math.max(end, reachesShifts ? Date.parse(shifts.at(-1)?.end ?? "") : 0);
+        last = Math.max(last, Math.min(due + afterShift, start + 24 * 3_600_000));
+      }
+    }
+    return last;
+  };
 }
 
 type Kind = "in" | "out" | "break_start" | "break_end";

@@ -44,6 +44,8 @@ export function lateOutNote(punches: Punch[], zone: string, onConfirmed: () => v
   const { first, ended: out } = lastEnded(punches, deadline()) ?? {};
   if (!first || !out || out.id === confirmed || requests.some(({ id, target }) => [id, target].includes(out.id))) return [];
   const end = likelyEnd([...days.filter(({ date }) => !plan.some((day) => day.date === date)), ...plan], first.at, out.at);
+  const approved = days.flatMap((day) => day.approved_overtime ?? []).map((span) => [span.start, span.end].map(Date.parse));
+  if (approved.some(([from = 0, to = 0]) => from < out.at && first.at < to && out.at <= to + afterShift)) return [];
   if (!end || Date.now() - out.at > askFor) return [];
   const date = days.find(({ sessions }) => sessions?.some((s) => s.in?.id === first.id))?.date ?? isoDate(first.at, zone);
   const answers = {

@@ -35,6 +35,10 @@ async function open({ token, employee }: Session, me: Days, sent: () => void): P
     shared,
     newID: () => newID(Date.now()),
     send: (body) => request(token, { method: "POST", path: "/v1/corrections", body: { ...body, employee } }),
+    allowsTimeOff: async ({ from, until }) => {
+      const { data } = await request(token, { path: `/v1/me?from=${me.to}&to=${me.to}&overtime_from=${from}&overtime_until=${until}` });
+      return data.time_off_allowed;
+    },
     sent,
   });
 }

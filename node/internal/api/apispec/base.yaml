@@ -365,6 +365,15 @@ components:
         shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
         banked: {type: array, items: {$ref: "#/components/schemas/Banked"}}
         overtime_by_day: {$ref: "#/components/schemas/OvertimeByDay"}
+        approved_overtime:
+          type: array
+          description: The time outside the shifts that is approved, whether or not it was worked. It is no part of the target.
+          items:
+            type: object
+            required: [start, end]
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
         rounding: {$ref: "#/components/schemas/Rounding"}
         complete: {$ref: "#/components/schemas/DayCompleteness"}
         provisional: {type: boolean, description: "The date is not over, or a session is open."}

@@ -19,8 +19,9 @@ paths:
 
         Under `outside_shift.overtime_requests`, a `note` with the `source` `requested-overtime` requests the time between `from`
         and `until`, before or after it is worked. It lasts one day at most, and covers all work in it, whatever its work date.
-        `requested-time-off` also chooses time off where the company's `overtime_bank` leaves the choice. A refusal declines the
-        time that nothing else has decided.
+        `requested-time-off` also chooses time off where the company's `overtime_bank` leaves the choice. If some of that overtime
+        is always paid, the request and its acceptance are a conflict with the field `overtime_bank`. A manager's refusal declines
+        the time that nothing else has decided.
 
         A correction of the caller's own day is a request too, unless the company has the setting `self_approval`. An
         employee may have 100 undecided requests; one more is a conflict.

@@ -8,6 +8,14 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Fresh"}
+        - name: overtime_from
+          in: query
+          description: With `overtime_until`, asks for `time_off_allowed`. Both are written like the times of a correction.
+          schema: {type: string, maxLength: 200}
+        - name: overtime_until
+          in: query
+          description: The end of the overtime that begins at `overtime_from`.
+          schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -211,6 +219,7 @@ components:
             overtime_requests: {type: boolean, description: "As in today's setting `outside_shift`."}
             only_requested: {type: boolean, description: "As in today's setting `outside_shift`."}
             overtime_bank: {$ref: "#/components/schemas/OvertimeBank"}
+            time_off_allowed: {type: boolean, description: Whether a request from `overtime_from` to `overtime_until` may choose time off.}
             latest_punches:
               type: array
               description: |

@@ -452,6 +452,9 @@ components:
         settings: {type: array, items: {$ref: "#/components/schemas/Settings"}}
         schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
         holidays: {type: array, items: {$ref: "#/components/schemas/HolidayEntry"}}
+        banked_kind:
+          type: string
+          description: The reference of the kind `banked_overtime`. It is present only if work has covered some of that time off.
         upgrades:
           type: array
           description: The dates from which newer rules versions calculate the hours. Earlier dates have rules version 5.

@@ -20,7 +20,7 @@ type Unsettled struct {
 	Zones        []string              // the personal time zones of those who are employed on the last date
 	OtherZones   []string              // the personal time zones of everybody else
 
-	outDue time.Time // the latest clock-out that the shifts of unended sessions allow
+	outDue time.Time // the latest clock-out that the shifts and the approved overtime of unended sessions allow
 }
 
 // Note records the sessions of a day that have no clock-out.

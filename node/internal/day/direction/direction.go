@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,14 +23,17 @@ type Result struct {
 	Switched bool       `json:"switched,omitzero"` // the punch changed the job of a session without ending it
 }
 
-// OutDue returns the time until which a clock-out is still expected because of the day's shifts, even if the company's
-// longest session has passed by then. It is zero for a day without shifts.
-func OutDue(d *attendance.Day) time.Time {
+// OutDue returns the time until which a clock-out is still expected because of the day's shifts or its approved overtime, even
+// if the company's longest session has passed by then. It is zero for a day with neither.
+func OutDue(d *attendance.Day) (due time.Time) {
 	const afterShift = 3 * time.Hour // the same margin as in attendance.Fold
-	if len(d.Shifts) == 0 {
-		return time.Time{}
+	if n := len(d.Shifts); n > 0 {
+		due = d.Shifts[n-1].End.Add(afterShift)
 	}
-	return d.Shifts[len(d.Shifts)-1].End.Add(afterShift)
+	if n := len(d.ApprovedOvertime); n > 0 {
+		due = times.Later(due, d.ApprovedOvertime[n-1].End.Add(afterShift))
+	}
+	return due
 }
 
 // Of returns how a punch counts, and whether the timeline has it.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"net/url"
 	"slices"
 	"time"
 
@@ -85,6 +86,17 @@ func (r *run) requestOvertime(p *person) {
 				token = r.shop.TokenOf("employee", p.id)
 			}
 		}
+		// A node refuses time off on a day that is always paid. Without a node such a request stays, as after a change of the rules.
+		if made.timeOff && r.shop != nil {
+			var answer struct {
+				Allowed bool `json:"time_off_allowed"`
+			}
+			times := url.Values{"overtime_from": {p.local(made.from).Format(time.RFC3339)}, "overtime_until": {p.local(made.to).Format(time.RFC3339)}}
+			if token != r.manager {
+				r.call(token, "GET /v1/me?"+times.Encode(), nil, &answer)
+			}
+			made.timeOff = answer.Allowed
+		}
 		p.requests = append(p.requests, made)
 		id := apitest.IDAt(time.Now())
 		r.call(token, "POST /v1/corrections", object{
@@ -148,31 +160,85 @@ func (p *person) bankRuleOf(d date, y *day, s step, onHoliday bool) *bankRule {
 	return bank.WorkingDays
 }
 
-// choice returns how many minutes of the rounded overtime the requests of a date bank. If they cover all the exact overtime for
-// which there is a choice, they cover the rounded too.
-func (p *person) choice(d date, all days, exactSoFar map[date]float64) float64 {
+// chooser hands out the minutes for which time off was chosen, while it goes through the overtime of a date.
+type chooser struct {
+	earlier  []*float64 // what the week's earlier dates have left, the oldest first
+	own      float64    // what is left of the date's
+	rest     float64    // the same, less the overtime that the date's choice had no say in
+	used     float64    // of earlier
+	passesOn bool
+}
+
+func (p *person) newChooser(d date, all days, own float64, left func(*day) *float64) *chooser {
+	c := &chooser{own: own, rest: own}
+	for earlier := p.weeks(d)[0]; earlier < d; earlier++ {
+		if all[earlier] != nil {
+			c.earlier = append(c.earlier, left(all[earlier]))
+		}
+	}
+	if bank := p.rules(d).Bank; bank != nil && p.employed(d) {
+		rule := map[bool]*bankRule{true: bank.RestDays, false: bank.WorkingDays}[all[d].isRestDay]
+		if p.holidayOn(d) == full {
+			rule = bank.Holidays
+		}
+		c.passesOn = rule != nil
+	}
+	return c
+}
+
+// take returns how many minutes of a step are banked.
+func (c *chooser) take(s step, rule *bankRule) (minutes float64) {
+	isChosen := rule != nil && rule.OnRequest
+	for _, left := range c.earlier {
+		if isChosen && !s.isDaily {
+			taken := min(*left, s.minutes-minutes)
+			*left -= taken
+			minutes += taken
+		}
+	}
+	c.used += minutes
+	if s.multiplier > 0 {
+		c.rest -= s.minutes - minutes
+	}
+	if !isChosen {
+		return s.minutes * float64(oneIf[rule != nil])
+	}
+	taken := min(c.own, s.minutes-minutes)
+	c.own -= taken
+	return minutes + taken
+}
+
+// left returns the chosen minutes of the date that were regular time.
+func (c *chooser) left() float64 { return max(0, c.rest) * float64(oneIf[c.passesOn]) }
+
+// choice returns the chooser for the rounded overtime of a date. If the requests cover all the exact overtime for which there is a
+// choice, they cover the rounded too.
+func (p *person) choice(d date, all days, exactSoFar map[date]float64) *chooser {
 	if p.requests == nil {
-		return 0
+		return &chooser{}
 	}
 	y := all[d]
 	tolerated := y.tolerated
 	defer func() { y.tolerated = tolerated }()
+	chosen := p.chosenMinutes(d, all)
+	exact := p.newChooser(d, all, chosen, func(y *day) *float64 { return &y.exactChosenLeft })
 	p.unrounded = true
 	onHoliday := p.holidayWork(d, y.exact, all)
 	p.swapTolerated(all)
 	open := 0.0
 	for _, s := range p.overtime(d, y.exact, onHoliday, all, exactSoFar) {
-		if rule := p.bankRuleOf(d, y, s, onHoliday.has(s.after)); rule != nil && rule.OnRequest {
-			open += s.minutes
-		}
+		rule := p.bankRuleOf(d, y, s, onHoliday.has(s.after))
+		open += (s.minutes - exact.take(s, rule)) * float64(oneIf[rule != nil])
 	}
 	p.swapTolerated(all)
 	p.unrounded = false
-	chosen := p.chosenMinutes(d, all)
-	if chosen > 0 && chosen >= open-tiny {
-		return math.Inf(1)
+	y.exactChosenLeft = exact.left()
+
+	rounded := p.newChooser(d, all, p.rules(d).Rounding.round(chosen), func(y *day) *float64 { return &y.chosenLeft })
+	if chosen+exact.used > tiny && open < tiny {
+		rounded.own = math.Inf(1)
 	}
-	return p.rules(d).Rounding.round(chosen)
+	return rounded
 }
 
 func (p *person) swapTolerated(all days) {
@@ -190,14 +256,10 @@ type lot struct {
 }
 
 // bankStep banks what the rules and the requests take of a step, and returns the minutes that stay paid.
-func (p *person) bankStep(d date, y *day, s step, rule *bankRule, chosen *float64) float64 {
+func (p *person) bankStep(d date, y *day, s step, rule *bankRule, chosen *chooser) float64 {
+	minutes := chosen.take(s, rule)
 	if rule == nil {
 		return s.minutes
-	}
-	minutes := s.minutes
-	if rule.OnRequest {
-		minutes = min(minutes, *chosen)
-		*chosen -= minutes
 	}
 	y.amounts["banked_hours"] += minutes / hour
 	y.amounts["time_off_earned_hours"] += minutes * rule.Ratio / hour

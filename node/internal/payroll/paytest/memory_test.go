@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	productsettings "github.com/punchclock/punchclock/node/internal/company/settings"
 	report "github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	productpunch "github.com/punchclock/punchclock/node/punch"
 )
 
@@ -25,6 +26,7 @@ func (r *run) remember(table string, entries []any) {
 			s := attendance.DefaultSettings("UTC")
 			must(r.t, json.Unmarshal(r.encode(entry), &s))
 			r.stored.Settings = append(r.stored.Settings, s)
+			r.stored.Upgrades = upgrade.NewRecord().Rules
 		case "schedules":
 			r.stored.Schedules = append(r.stored.Schedules, as[attendance.Schedule](r, entry))
 		case "holidays":

@@ -8,6 +8,7 @@ import "math"
 type step struct {
 	after, minutes, multiplier float64
 	basis                      string // of the tier that pays it
+	isDaily                    bool   // it lies beyond a daily tier, whichever tier pays it
 }
 
 // tiny is less than any amount that matters, and more than the error of a sum of fractions.
@@ -64,6 +65,7 @@ func (p *person) overtime(d date, worked float64, onHoliday holidayWork, all day
 				reach(t)
 			}
 		}
+		isDaily := multiplier > 0
 		for _, week := range weeks {
 			if multiplier == 0 {
 				weekSoFar[week] += length
@@ -74,7 +76,7 @@ func (p *person) overtime(d date, worked float64, onHoliday holidayWork, all day
 				}
 			}
 		}
-		paid = append(paid, step{done, length, multiplier, basis})
+		paid = append(paid, step{done, length, multiplier, basis, isDaily})
 		done += length
 	}
 	return paid

@@ -27,6 +27,8 @@ type day struct {
 	amounts    amounts
 	paidPauses []instant // before any deduction
 	lots       []lot
+	// chosenLeft are the minutes for which time off was chosen, and which later weekly overtime can still use.
+	chosenLeft, exactChosenLeft float64
 
 	isRestDay      bool
 	restTarget     float64 // the target of a shift on a rest day, with which no tier compares
@@ -61,6 +63,7 @@ func (p *person) calculate(first, last date) days {
 				y.target = done
 			}
 		}
+		p.keepWorkedHoursOff(d, y)
 		p.countTimeAway(d, y)
 		y.isRestDay = p.isRestDay(d)
 		if p.ByCalendar && y.isRestDay && p.hasTier(d, restDay) {
@@ -94,7 +97,7 @@ func (p *person) calculate(first, last date) days {
 		y.amounts["holiday_worked_hours"] = onHoliday.total / hour
 		chosen := p.choice(d, all, exactSoFar)
 		for _, step := range p.overtime(d, worked, onHoliday, all, weekSoFar) {
-			step.minutes = p.bankStep(d, y, step, p.bankRuleOf(d, y, step, onHoliday.has(step.after)), &chosen)
+			step.minutes = p.bankStep(d, y, step, p.bankRuleOf(d, y, step, onHoliday.has(step.after)), chosen)
 			name := "regular_hours"
 			if step.multiplier > 0 {
 				name = fmt.Sprint("overtime_hours:", step.multiplier)
@@ -104,6 +107,7 @@ func (p *person) calculate(first, last date) days {
 				y.amounts[p.postOfWork(d, y, step.after).name(name)] += step.minutes / hour
 			}
 		}
+		y.chosenLeft = chosen.left()
 	}
 	p.addPremiums(all)
 	p.addFigures(all, sessions, loneOuts)
@@ -234,7 +238,8 @@ func (p *person) sessions() (list []*session, loneOuts []instant) {
 // begins returns the instant from which clock-ins belong to a date.
 func (p *person) begins(d date) instant {
 	usual := p.at(d, 4*hour)
-	return min(max(p.beginsBetweenShifts(d), usual-11*hour), usual+11*hour)
+	bounded := func(t instant) instant { return min(max(t, usual-11*hour), usual+11*hour) }
+	return bounded(p.aroundRequests(d, bounded(p.beginsBetweenShifts(d))))
 }
 
 func (p *person) beginsBetweenShifts(d date) instant {
@@ -259,8 +264,8 @@ func (p *person) dayOf(in instant) date {
 	return d
 }
 
-// lastOut is the latest clock-out that is accepted.
-func (p *person) lastOut(in instant) instant {
+// usualLastOut is the latest clock-out that is accepted without approved overtime.
+func (p *person) usualLastOut(in instant) instant {
 	if slots := p.onDuty(p.dutyFrom(p.dayOf(in), p.rota)); slots != nil && extent(slots).length() >= 13*hour && in >= slots[0].from-3*hour {
 		return max(in+16*hour, extent(slots).to+3*hour)
 	}
@@ -296,7 +301,7 @@ func (p *person) place(s *session) {
 	s.work = s.rounded
 	reach := s.work.to
 	if s.out == never {
-		reach = min(s.nextIn, p.lastOut(s.in))
+		reach = min(s.nextIn, p.usualLastOut(s.in))
 		s.work.to = min(s.assumedEnd(slots), reach)
 		if p.WorkDate == "split" {
 			s.work.to = min(s.work.to, p.at(p.dateAt(s.in)+1, 0))

@@ -102,7 +102,10 @@ func (r *run) compareWithRelease(p *person, old *oldFold) {
 	}
 	rules, err := attendance.NewRules(*set)
 	must(r.t, err)
+	set.Upgrades = nil // which the release does not know
 	t := r.timeline(p)
+	// Banked time off that was worked stays in the bank, and is no longer paid on that day.
+	t.Absences = slices.DeleteFunc(t.Absences, func(a attendance.Absence) bool { return a.Kind == bankedKind })
 	t.From -= 2
 	t.To += 2
 	addCallOuts(&t, old.fold(r, set, &t))

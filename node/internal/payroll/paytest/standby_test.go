@@ -82,7 +82,7 @@ func (p *person) findCallOuts(sessions []*session) {
 		if s.out == never && s.nextIn != never {
 			lasts.to = s.in + hour + 1
 		} else if s.out == never {
-			lasts.to = p.lastOut(s.in)
+			lasts.to = p.usualLastOut(s.in)
 		}
 		s.callOut = p.standby(d).has(s.in)
 		for near := s.day - 1; near <= s.day+1; near++ {

@@ -35,6 +35,13 @@ export const table = {
     "لا تقبل شركتك طلبات عمل إضافي لهذا اليوم.",
     "公司在这一天不接受加班申请。",
   ],
+  paid: [
+    "Overtime at this time is always paid, so it cannot become time off.",
+    "Überstunden zu dieser Zeit werden immer bezahlt und können nicht zu Freizeit werden.",
+    "Las horas extra en ese horario siempre se pagan, así que no pueden convertirse en descanso.",
+    "يُدفع أجر العمل الإضافي في هذا الوقت دائمًا، فلا يمكن تحويله إلى إجازة.",
+    "该时段的加班一律支付加班费，不能转为调休。",
+  ],
   always: [
     "Overtime on {kinds} becomes time off.",
     "Überstunden an {kinds} werden zu Freizeit.",
@@ -64,7 +71,14 @@ interface Page {
   shared(key: string): string;
   newID(): string;
   send(body: object): Promise<{ status: number; data: { code?: string; field?: string; decision?: string } }>;
+  /** Asks the server, because only it knows which kind of day a time lies on. The answer is undefined if it cannot say. */
+  allowsTimeOff(times: Times): Promise<boolean | undefined>;
   sent(): void;
+}
+
+interface Times {
+  from: string;
+  until: string;
 }
 
 const day = 86_400_000;
@@ -90,6 +104,7 @@ function bankFields({ bank, say }: Page, timeOff: HTMLInputElement): HTMLElement
 
 function refusal(page: Page, { code, field }: { code?: string; field?: string }): string {
   if (code === "conflict" && field === "source") return page.say("off");
+  if (code === "conflict" && field === "overtime_bank") return page.say("paid");
   if (code === "conflict") return page.shared("request_conflict");
   if (field === "from" || field === "until") return page.say("clocks");
   return page.shared(field === "reason" ? "request_reason" : "request_other");
@@ -112,12 +127,29 @@ export function open(page: Page): void {
   const answer: HTMLElement = element("p", { role: "status" });
   let draft = { id: "", content: "" }; // The same content keeps its id, so a second tap or a retry is a replay.
 
-  async function submit(): Promise<string> {
-    if (from.value === until.value) return say("same");
+  function times(): Times {
     const start = onClock(`${date.value}T${from.value}`);
     const end = onClock(`${date.value}T${until.value}`) + (until.value < from.value ? day : 0);
+    return { from: written(start), until: written(end) };
+  }
+
+  let questions = 0;
+  async function offerTimeOff(): Promise<void> {
+    if (!timeOff.isConnected || !date.value || !from.value || !until.value) return;
+    const question = ++questions;
+    const allowed = await page.allowsTimeOff(times()).catch(() => undefined);
+    if (question !== questions) return;
+    const wasRefused = timeOff.disabled;
+    timeOff.disabled = allowed === false;
+    if (timeOff.disabled) timeOff.checked = false;
+    if (timeOff.disabled !== wasRefused) show(answer, timeOff.disabled ? say("paid") : "");
+  }
+  for (const input of [date, from, until]) input.oninput = offerTimeOff;
+
+  async function submit(): Promise<string> {
+    if (from.value === until.value) return say("same");
     const source = timeOff.checked ? "requested-time-off" : "requested-overtime";
-    const body = { op: "note", source, reason: reason.value, from: written(start), until: written(end) };
+    const body = { op: "note", source, reason: reason.value, ...times() };
     const content = JSON.stringify(body);
     if (draft.content !== content) draft = { id: page.newID(), content };
     const { status, data } = await page.send({ ...body, id: draft.id });

@@ -120,6 +120,13 @@ export const t = texts({
     "الأيام في السنة: {n}",
     "每年 {n} 天",
   ],
+  alwaysPaid: [
+    "This overtime is always paid, so it cannot become time off. Decline the request, and let the person request it for pay.",
+    "Diese Überstunden werden immer bezahlt und können nicht zu Freizeit werden. Lehnen Sie ab, damit die Person Bezahlung beantragt.",
+    "Estas horas extra siempre se pagan y no pueden convertirse en descanso. Rechaza la solicitud para que la persona pida su pago.",
+    "يُدفع أجر هذا العمل الإضافي دائمًا، فلا يمكن تحويله إلى إجازة. ارفض الطلب ليطلبه الشخص بأجر.",
+    "该加班一律支付加班费，不能转为调休。请拒绝此申请，由员工重新申请加班费。",
+  ],
   noLimit: ["No limit", "Unbegrenzt", "Sin límite", "بلا حد", "不限"],
   balances: ["Leave balances", "Abwesenheitskonto", "Saldos", "أرصدة الإجازات", "假期余额"],
   override: ["Set allowances", "Anspruch ändern", "Ajustar días", "تعديل الرصيد", "设置额度"],
@@ -129,5 +136,6 @@ export const t = texts({
 
 export const explain: Explain = ({ code, field }) => {
   if (code === "forbidden" && field === "id") return t("own");
+  if (code === "conflict" && field === "overtime_bank") return t("alwaysPaid");
   return code === "conflict" && field === "from" ? term("overlap") : undefined;
 };
