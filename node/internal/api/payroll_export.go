@@ -174,6 +174,7 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 			return err
 		}
 		run.Settings = co.Settings
+		run.Upgrades = co.Upgrades
 		if err := a.checkGroup(c, home, run); err != nil {
 			return err
 		}

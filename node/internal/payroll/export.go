@@ -35,6 +35,8 @@ type Export struct {
 	RestoredAt time.Time
 	// Settings are all versions of the company's settings, in date order. They supply the names of sites and jobs.
 	Settings []attendance.Settings
+	// Upgrades say from which dates the newer rules versions apply. Only the amount hoursOver40 needs them.
+	Upgrades []attendance.Upgrade
 	// Periods are the company's pay periods.
 	Periods []payperiod.Period
 	// People reads the page of people after an employee id, and reports whether more follow.

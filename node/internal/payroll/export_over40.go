@@ -3,6 +3,7 @@ package payroll
 import (
 	"encoding/json/v2"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -31,8 +32,9 @@ type credit struct {
 
 // overForty calculates hoursOver40 for the people of one export.
 type overForty struct {
-	run *Export
-	// leadIn has each person's work in the part of the first workweek that lies before the run.
+	run   *Export
+	rules *attendance.Rules // without schedules and holidays
+	// leadIn has each person's work before the run, as far as it affects the first workweek.
 	leadIn map[string][]credit
 }
 
@@ -41,11 +43,14 @@ func (l *Layout) needsOverForty() bool {
 }
 
 func (r *Export) newOverForty() (*overForty, error) {
-	o := &overForty{run: r, leadIn: make(map[string][]credit)}
-	span := board.Span{From: r.weekOf(r.From), To: r.From - 1, Limit: pageDays / 7}
+	rules, err := attendance.NewRules(attendance.RuleSet{Settings: r.Settings, Upgrades: r.Upgrades})
+	if err != nil {
+		return nil, err
+	}
+	o := &overForty{run: r, rules: rules, leadIn: make(map[string][]credit)}
+	span := board.Span{From: o.firstOf(r.From), To: r.From - 1, Limit: pageDays / 14}
 	for more := span.From < r.From; more; {
 		var page []board.Person
-		var err error
 		if page, more, err = r.Read(span); err != nil {
 			return nil, err
 		}
@@ -67,27 +72,34 @@ func (o *overForty) of(p *board.Person, paid []fold.Adjustment) (int64, error) {
 		return 0, err
 	}
 	credits = append(credits, o.leadIn[p.Employee]...)
-	read := map[attendance.Date]bool{r.weekOf(r.From): true}
+	adjusted := make([]attendance.Date, len(paid))
 	for i := range paid {
-		week := r.weekOf(paid[i].WorkDate)
-		if read[week] || week > r.From {
+		adjusted[i] = paid[i].WorkDate
+	}
+	slices.Sort(adjusted)
+	unread := attendance.MinDate
+	leadIn := o.firstOf(r.From)
+	for _, d := range adjusted {
+		first := max(o.firstOf(d), unread)
+		last := d
+		for last < leadIn && o.firstOf(last+1) <= d {
+			last++
+		}
+		last = min(last, leadIn-1)
+		if first > last {
 			continue
 		}
-		read[week] = true
-		earlier, err := o.readWeek(p.Employee, week)
+		earlier, err := o.read(p.Employee, first, last)
 		if err != nil {
 			return 0, err
 		}
 		credits = append(credits, earlier...)
+		unread = last + 1
 	}
-	return r.excessPaidBy(r.To, credits) - r.excessPaidBy(r.From-1, credits), nil
+	return o.excessPaidBy(r.To, credits) - o.excessPaidBy(r.From-1, credits), nil
 }
 
-func (o *overForty) readWeek(employee string, first attendance.Date) ([]credit, error) {
-	last := first + 6
-	for o.run.weekOf(last) != first {
-		last--
-	}
+func (o *overForty) read(employee string, first, last attendance.Date) ([]credit, error) {
 	people, _, err := o.run.Read(board.Span{Employee: employee, From: first, To: last, Limit: 1})
 	if err != nil || len(people) == 0 {
 		return nil, err
@@ -114,30 +126,54 @@ func creditsOf(p *board.Person, from, to attendance.Date) (credits []credit, err
 	return credits, nil
 }
 
-// excessPaidBy adds up the work beyond 40 hours in each workweek, as payroll knew it on a date.
-func (r *Export) excessPaidBy(date attendance.Date, credits []credit) (excess int64) {
-	weeks := make(map[attendance.Date]int64)
+// excessPaidBy adds up the work beyond 40 hours in each workweek, as payroll knew it on a date. Like the fold, it gives each date
+// the hours by which its week passes the limit on that date.
+func (o *overForty) excessPaidBy(date attendance.Date, credits []credit) (excess int64) {
+	days := make(map[attendance.Date]int64)
 	for _, c := range credits {
 		if c.paidOn <= date {
-			weeks[r.weekOf(c.workDate)] += c.seconds
+			days[c.workDate] += c.seconds
 		}
 	}
-	for _, worked := range weeks {
-		excess += max(worked-fortyHours, 0)
+	weeks := make(workweeks)
+	cutWeeks := make(workweeks)
+	for _, d := range slices.Sorted(maps.Keys(days)) {
+		old, latest := o.rules.WeeksOf(d)
+		beyond := weeks.add(old, days[d])
+		if latest != old {
+			weeks.add(latest, days[d]-beyond)
+		}
+		if inCutWeek := cutWeeks.add(o.cutWeekOf(d), days[d]); o.rules.VersionOn(d) < 6 {
+			beyond = inCutWeek
+		}
+		excess += beyond
 	}
 	return excess
 }
 
-// weekOf returns the latest date up to d on which a workweek begins under that date's settings.
-func (r *Export) weekOf(d attendance.Date) attendance.Date {
+// workweeks has the work of each week, by its first date.
+type workweeks map[attendance.Date]int64
+
+// add adds work to a week, and returns how much of it lies beyond 40 hours.
+func (w workweeks) add(first attendance.Date, seconds int64) int64 {
+	before := max(w[first]-fortyHours, 0)
+	w[first] += seconds
+	return max(w[first]-fortyHours, 0) - before
+}
+
+// firstOf returns the first date whose work affects the excess of d.
+func (o *overForty) firstOf(d attendance.Date) attendance.Date {
+	_, latest := o.rules.WeeksOf(d)
+	old, _ := o.rules.WeeksOf(latest)
+	return min(old, o.cutWeekOf(d))
+}
+
+// cutWeekOf returns the first date of the week of d as release 0.7 has it, whose last old week ends where the first new one begins.
+// Dates before the rules version 6 keep those weeks, so that closed runs export what they did.
+func (o *overForty) cutWeekOf(d attendance.Date) attendance.Date {
+	company := board.Company{Settings: o.run.Settings}
 	for first := d; ; first-- {
-		begins := r.Settings[0].WeekStart
-		for i := range r.Settings {
-			if r.Settings[i].EffectiveFrom <= first {
-				begins = r.Settings[i].WeekStart
-			}
-		}
-		if first.Weekday() == time.Weekday(begins) {
+		if first.Weekday() == time.Weekday(company.On(first).WeekStart) {
 			// After a change of the week's first day, more than seven days can pass until the first new week begins.
 			return first + (d-first)/7*7
 		}

@@ -144,7 +144,7 @@ type agedRules struct {
 }
 
 func (v *companyView) queueCompanyRules(c *board.Company) {
-	v.queueSettings(&c.Settings)
+	v.queueSettingsAndUpgrades(&c.Settings, &c.Upgrades)
 	into(&c.Sources, scanSource, v.queue(`SELECT s.source, s.last_contact, s.reported_at, s.waiting, s.oldest, s.clock_offset_ms
 			FROM sources AS s WHERE HERE(s) ORDER BY s.source LIMIT $4`, maxSourcesRead))
 	if !v.states().May(state.Complete) {

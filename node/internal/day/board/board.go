@@ -170,6 +170,7 @@ type Contact struct {
 // Company holds the data that every response about a company's attendance needs.
 type Company struct {
 	Settings []attendance.Settings // in the order of their dates, at least one
+	Upgrades []attendance.Upgrade
 	Sources  []Source
 }
 
