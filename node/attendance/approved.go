@@ -10,7 +10,7 @@ import (
 // an earlier one was forgotten, and the day boundary makes room for it. But nobody has to work it. So it is kept out of a plan's
 // blocks, and changes neither the target nor the assumed end of a session without a clock-out.
 
-// ApprovedSpan is time outside the shifts that a manager has approved, whether or not it was worked.
+// ApprovedSpan is time outside the shifts that an accepted request covers, whether or not it was worked.
 type ApprovedSpan struct {
 	Start time.Time `json:"start"`
 	End   time.Time `json:"end"`
@@ -28,9 +28,7 @@ func (f *folding) planOvertime() {
 	for i := 1; i < len(f.plans); i++ {
 		before := &f.plans[i-1]
 		p := &f.plans[i]
-		// Only a request moves a boundary. Any other decision is about the work that a date already shows, and must not give that
-		// work, or any other, another date.
-		if spans := intersect(intersect(approved[i-1], approved[i]), f.acceptedRequests(p.date)); len(spans) > 0 {
+		if spans := intersect(approved[i-1], approved[i]); len(spans) > 0 {
 			p.start = withinMaxMove(aroundOvertime(spans, before, p), p.standardStart())
 		}
 		p.start = max(p.start, before.start)
@@ -42,7 +40,9 @@ func (f *folding) planOvertime() {
 	}
 }
 
-// approvedFor returns the time that is approved for work that begins on the date of a plan.
+// approvedFor returns the time that accepted requests cover for work that begins on the date of a plan, unless it was declined later.
+// Any other approval is about the work that a date already shows, and can be much wider than that work. It must not pair or date
+// punches differently.
 func (f *folding) approvedFor(p *plan) []interval {
 	if !f.hasRules6(p.date) {
 		return nil
@@ -57,7 +57,7 @@ func (f *folding) approvedFor(p *plan) []interval {
 	if list == nil {
 		return nil
 	}
-	return verdictsOf(list).approved
+	return intersect(verdictsOf(list).approved, f.acceptedRequests(p.date))
 }
 
 func (f *folding) acceptedRequests(date Date) (spans []interval) {

@@ -205,7 +205,7 @@ func TestApprovedOvertimeCountsAsPlanned(t *testing.T) {
 	onlyAsk := func(w *world) { w.line.Corrections[0].Decision = attendance.Requested }
 	checkUpgraded(t, figures, []upgraded{
 		{example("17 hours", "", "+09:00/-02:00", night), lost, "2: 16:00/8:00 []"},
-		{example("a manager's decision", "", "+09:00/-02:00", note(attendance.ApprovedTime, "02 18:00", "03 02:00")), lost, "2: 16:00/8:00 []"},
+		{example("no request", "", "+09:00/-02:00", note(attendance.ApprovedTime, "02 18:00", "03 02:00")), lost, lost},
 		{example("undecided", "", "+09:00/-02:00", night, onlyAsk), lost, lost},
 		{example("undone", "", "+09:00/-02:00", night, undo), lost, lost},
 		{example("declined later", "", "+09:00/-02:00", night, note(attendance.DeclinedTime, "02 18:00", "03 02:00")), lost, lost},

@@ -176,8 +176,8 @@ func (c *Company) confirm(n *Notice, person Folded, now time.Time) *Notice {
 	return nil
 }
 
-// worksOvertime reports whether the person has asked or is allowed to work outside her shift at this time. Her day lists neither
-// an undecided request, nor any approval before the rules version 6.
+// worksOvertime reports whether the person has asked or is allowed to work outside her shift at this time. Her day lists only
+// accepted requests, and none before the rules version 6.
 func (f Folded) worksOvertime(now time.Time) bool {
 	return slices.ContainsFunc(f.Corrections, func(c attendance.Correction) bool {
 		wanted := c.DecidesTime() && c.Source != attendance.DeclinedTime && c.Decision != attendance.Refused

@@ -367,7 +367,7 @@ components:
         overtime_by_day: {$ref: "#/components/schemas/OvertimeByDay"}
         approved_overtime:
           type: array
-          description: The time outside the shifts that is approved, whether or not it was worked. It is no part of the target.
+          description: The time outside the shifts that accepted requests cover, whether or not it was worked. It is no part of the target.
           items:
             type: object
             required: [start, end]

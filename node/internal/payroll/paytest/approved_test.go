@@ -8,8 +8,11 @@ import (
 
 // This file follows the manual's sections on approved overtime and on banked hours off that were worked.
 
-// isApproved reports whether the latest decision about a minute approves it for work that begins on a date.
+// isApproved reports whether a minute has an accepted request, and was not declined later for work that begins on a date.
 func (p *person) isApproved(d date, t instant) bool {
+	if _, requested := p.acceptedAfter(0, t); !requested {
+		return false
+	}
 	for i, made := range slices.Backward(p.decisions) {
 		mayCountLater := cmp.Or(p.WorkDate, "start") != "start"
 		if made.has(t) && (made.workDate == d || (made.workDate == d+1 && mayCountLater)) {
@@ -17,8 +20,7 @@ func (p *person) isApproved(d date, t instant) bool {
 			return made.approved || requested
 		}
 	}
-	_, requested := p.acceptedAfter(0, t)
-	return requested
+	return true
 }
 
 // stretches returns the spans outside some shifts in which a test of requests and decisions holds.
@@ -55,10 +57,7 @@ func (p *person) aroundRequests(d date, usual instant) instant {
 		return usual
 	}
 	before, after := p.dutyFrom(d-1, p.rota), p.dutyFrom(d, p.rota)
-	requested := p.stretches([]span{before.planned, after.planned}, func(t instant) bool {
-		_, accepted := p.acceptedAfter(0, t)
-		return accepted && p.isApproved(d-1, t) && p.isApproved(d, t)
-	})
+	requested := p.stretches([]span{before.planned, after.planned}, func(t instant) bool { return p.isApproved(d-1, t) && p.isApproved(d, t) })
 	if !slices.ContainsFunc(requested, isNear) {
 		return usual
 	}
@@ -96,7 +95,7 @@ func (p *person) aroundRequests(d date, usual instant) instant {
 // lastOut is the latest clock-out that is accepted.
 func (p *person) lastOut(in instant) instant {
 	last := p.usualLastOut(in)
-	if p.decisions == nil && p.requests == nil {
+	if p.requests == nil {
 		return last
 	}
 	d := p.dayOf(in)
