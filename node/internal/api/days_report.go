@@ -63,6 +63,9 @@ type reportReader struct {
 func (a *API) attendanceReport(c *call) (reply, error) {
 	p := c.parameters("from", "to", "team", "employee", "fresh")
 	r, err := a.beginReport(c, p, true)
+	if err == nil && bank.Exists(r.company.Settings) { // the report shows no other payouts
+		err = r.readPay(c)
+	}
 	if err != nil {
 		return reply{}, err
 	}
@@ -86,6 +89,9 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 func (a *API) payTotals(c *call) (reply, error) {
 	p := c.parameters("from", "to", "teams", "sites", "except", "fresh")
 	r, err := a.beginReport(c, p, true)
+	if err == nil {
+		err = r.readPay(c)
+	}
 	if err != nil {
 		return reply{}, err
 	}
@@ -121,15 +127,17 @@ func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader,
 	r.query.To = dates.To
 	r.run = payroll.Export{From: dates.From, To: dates.To, Group: group}
 	err := a.deps.Homes.AtHome(c.ctx, r.query.Company, func(home string) error { return r.prepare(c, home) })
-	if err != nil || !withDays {
-		return r, err
-	}
-	accounts := store.RunQuery{Among: r.query.Among, From: dates.From, To: dates.To}
-	if r.query.Employee != "" {
-		accounts.Only = []string{r.query.Employee}
-	}
-	r.run.Pay, err = a.payRun(c, &r.company, accounts)
 	return r, err
+}
+
+// readPay reads what the report's dates pay beside their days.
+func (r *reportReader) readPay(c *call) (err error) {
+	q := store.RunQuery{Among: r.query.Among, From: r.query.From, To: r.query.To}
+	if r.query.Employee != "" {
+		q.Only = []string{r.query.Employee}
+	}
+	r.run.Pay, err = c.api.payRun(c, &r.company, q)
+	return err
 }
 
 // leavers returns the people who are paid after their last day, and so are not among the report's people.

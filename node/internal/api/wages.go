@@ -72,18 +72,19 @@ func (a *API) readWages(c *call, home string, list []people.Person, body *wireWa
 	body.Options = setup.Options
 	body.Options.Currency = setup.CurrencyIn(profile.Country)
 	body.Decimals = body.Options.Decimals()
-	rates, err := a.store.WageRates(c.ctx, home, company, employeesOf(list, func(p *people.Person) string { return p.ID }))
+	rates, stored, err := a.store.RatesAndHistory(c.ctx, home, company, employeesOf(list, func(p *people.Person) string { return p.ID }))
 	if err != nil {
 		return err
 	}
 	for i := range list {
 		person := &list[i]
-		body.Employees = append(body.Employees, wireRates{Employee: person.ID, Name: person.Name, Team: person.Team, Rates: rates[person.ID]})
+		body.Employees = append(body.Employees, wireRates{Employee: person.ID, Name: person.Name, Team: person.Team, Rates: rates[person.ID], History: stored})
 	}
 	return nil
 }
 
-// readWageHistory adds a page of the changes of a person's rates. The last page also has those that release 0.7 stored.
+// readWageHistory adds a page of the changes of a person's rates. The last page keeps those that release 0.7 stored, which
+// person.History has at first.
 func (a *API) readWageHistory(c *call, home string, before history.Position, person *wireRates) error {
 	q := &history.Query{
 		Company: c.caller.Company, Employee: person.Employee, Kinds: []string{history.WagesKind}, Wages: true, Before: before, Limit: maxHistoryPage,
@@ -92,14 +93,11 @@ func (a *API) readWageHistory(c *call, home string, before history.Position, per
 	if err != nil {
 		return err
 	}
-	var stored []wages.Change
-	if page.Next == nil {
-		if stored, err = a.store.WageHistory(c.ctx, home, q.Company, q.Employee); err != nil {
-			return err
-		}
+	if page.Next != nil {
+		person.History = nil
 	}
 	person.Earlier = page.Next
-	person.History, err = wages.ChangesIn(page.Entries, stored)
+	person.History, err = wages.ChangesIn(page.Entries, person.History)
 	return err
 }
 

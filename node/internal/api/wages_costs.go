@@ -53,6 +53,11 @@ func (a *API) costReport(c *call) (reply, error) {
 	if r.reportReader, err = a.beginReport(c, p, r.Actual); err != nil {
 		return reply{}, err
 	}
+	if r.Actual {
+		if err := r.readPay(c); err != nil {
+			return reply{}, err
+		}
+	}
 	large := len(r.people) > r.mostPeople()
 	if large {
 		held, err := c.take(c.limits.costly)

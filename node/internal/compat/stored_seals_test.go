@@ -98,8 +98,8 @@ func (s *site) verifyWithBoth(content string) string {
 	if s.binary == s.seals.verifier {
 		s.seals.foldVersion = version
 	}
-	if version > s.seals.foldVersion {
-		status = 3 // The seal is sound, but the release cannot recompute the hours of a later fold version.
+	if version > s.seals.foldVersion || strings.Contains(content, "covers_pay") {
+		status = 3 // The seal is sound, but the release cannot recompute a statement with a later fold version or with unknown members.
 	}
 	release := *s
 	release.binary = s.seals.verifier

@@ -50,7 +50,9 @@ func (s *Sheet) adjust(out *Outcome, row *Row, day attendance.Day, now time.Time
 		return
 	}
 
-	out.noteWithdrawal(key, &before, &day)
+	if s.banks {
+		out.noteChange(key, &before, &day)
+	}
 	a := difference(&was, &is)
 	a.Employee = key.Employee
 	a.WorkDate = key.Date

@@ -29,6 +29,7 @@ const (
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
+	s.banks = s.hasBankedDay()
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)
@@ -107,23 +108,38 @@ func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time
 			out.touch(key, Touched{again, day.Inputs.FoldVersion, day.Inputs})
 		}
 	default:
-		if strings.Contains(stored.Document, bank.Marker) {
-			// A document that cannot be read has no banked hours to settle, and is replaced all the same.
+		if s.banks {
+			// A day without a row, or whose document cannot be read, has no banked hours to settle.
 			before, _ := decodeDay(stored.Document)
-			out.noteWithdrawal(key, &before, day)
+			out.noteChange(key, &before, day)
 		}
 		out.Days = append(out.Days, NewDay{Day: *day, Document: document, Revision: stored.Revision + 1, FoldAgain: again})
 	}
 }
 
-func (o *Outcome) noteWithdrawal(key DayKey, before, after *attendance.Day) {
-	if !bank.Withdraws(before.Banked, after.Banked) {
-		return
+// hasBankedDay reports whether a stored day or adjustment of the sheet may bank overtime.
+func (s *Sheet) hasBankedDay() bool {
+	for _, stored := range s.Days {
+		if strings.Contains(stored.Document, bank.Marker) {
+			return true
+		}
 	}
-	if o.Withdrawn == nil {
-		o.Withdrawn = make(map[DayKey]summary.Summary)
+	for _, document := range s.Adjusted {
+		if strings.Contains(document, bank.Marker) {
+			return true
+		}
 	}
-	o.Withdrawn[key] = summary.OfDay(before)
+	return false
+}
+
+func (o *Outcome) noteChange(key DayKey, before, after *attendance.Day) {
+	if o.Changes == nil {
+		o.Changes = make(map[string]map[attendance.Date]bank.Change)
+	}
+	if o.Changes[key.Employee] == nil {
+		o.Changes[key.Employee] = make(map[attendance.Date]bank.Change)
+	}
+	o.Changes[key.Employee][key.Date] = bank.Change{Before: summary.OfDay(before), After: summary.OfDay(after)}
 }
 
 func (o *Outcome) touch(key DayKey, t Touched) {

@@ -49,6 +49,7 @@ type Sheet struct {
 	Adjusted map[DayKey]string
 	Periods  []payperiod.Period
 	rules    *attendance.Rules // compiled, during a fold
+	banks    bool              // see hasBankedDay
 	purpose
 }
 

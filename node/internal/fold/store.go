@@ -7,7 +7,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/company/storedrules"
-	"github.com/punchclock/punchclock/node/internal/day/summary"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -83,8 +83,9 @@ type Outcome struct {
 	Adjustments []Adjustment
 	// Touched holds the days whose document stays the same, but whose fold metadata must be updated.
 	Touched map[DayKey]Touched
-	// Withdrawn holds the days that lose banked overtime, as they were. The store settles their hours before it writes the rest.
-	Withdrawn map[DayKey]summary.Summary
+	// Changes has the days that change, by employee, if any day of the sheet has to do with banked overtime. The store settles the hours
+	// that these changes take from the bank before it writes the rest.
+	Changes map[string]map[attendance.Date]bank.Change
 }
 
 // Touched is the fold metadata in a day's row, which is updated when a fold leaves the document as it is.

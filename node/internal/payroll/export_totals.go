@@ -24,6 +24,8 @@ type Totals struct {
 	Banked   int64  `json:"banked_seconds,omitzero"`
 	// PaidOut is the part of Overtime that was banked earlier.
 	PaidOut int64 `json:"banked_paid_out_seconds,omitzero"`
+	// Settled is the work that the run's days and adjustments would pay, and that the bank has already compensated.
+	Settled int64 `json:"settled_seconds,omitzero"`
 	// Unapproved is the time on the run's own days that nobody has approved, and so is in no column. Waiting is its flagged part.
 	Unapproved  int64 `json:"unapproved_seconds,omitzero"`
 	Waiting     int64 `json:"waiting_seconds"`
@@ -46,6 +48,9 @@ func (t *Totals) Add(r *Export, stored *board.Person) error {
 	for i := range list.Lines {
 		l := &list.Lines[i]
 		l.AddTo(own)
+		if l.Source == payable.Settled {
+			t.Settled -= l.Seconds
+		}
 		if multiplier := l.Multiplier(); multiplier != 0 {
 			t.addRate(multiplier, l.Seconds)
 		}

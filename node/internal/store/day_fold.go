@@ -91,7 +91,7 @@ func (db *DB) Fold(
 		}
 		outcomes := do(sheets)
 		for i := range outcomes {
-			if err := db.settleWithdrawn(ctx, homeView(tx, home, outcomes[i].Company), outcomes[i].Withdrawn); err != nil {
+			if err := db.settleWithdrawn(ctx, homeView(tx, home, outcomes[i].Company), outcomes[i].Changes); err != nil {
 				return err
 			}
 		}

@@ -79,14 +79,19 @@ func (db *DB) queueRecorded(v *companyView, q RunQuery) *payable.Run {
 	run := &payable.Run{HasBank: q.Today != 0, People: make(map[string]payable.Beside)}
 	// A record of the bank has the first date of its run, which may lie before the dates.
 	args := []any{q.From.Time(), q.To.Time(), (q.From - payperiod.Longest).Time(), payPrefix + q.From.String()}
-	sql := `SELECT t.employee_id, t.name, ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
-		WHERE HERE(t) AND (t.name = $7 OR (` + isPayout + ` AND ` + entryDate + ` BETWEEN $4 AND $5)
-			OR ((` + isBankPaid + ` OR ` + isBankKept + `) AND ` + entryDate + ` BETWEEN $6 AND $5))`
+	var people string
 	if q.Only != nil {
-		sql += ` AND t.employee_id = ANY ($8::text[])`
+		people = ` AND t.employee_id = ANY ($8::text[])`
 		args = append(args, q.Only)
 	}
-	sql += among(&args, q.Among) + ` ORDER BY t.employee_id, t.name`
+	people += among(&args, q.Among)
+	// Each kind of document has an index of its own, which a condition with OR could not use.
+	of := func(kind string) string {
+		return `SELECT t.employee_id, t.name, ` + ruleText("t") + ` FROM employee_documents AS t` + db.joinEmployeeUnhinted("t.employee_id") + `
+			WHERE HERE(t) AND ` + kind + people
+	}
+	sql := of(isPayList+` AND t.name = $7`) + ` UNION ALL ` + of(isPayout+` AND `+entryDate+` BETWEEN $4 AND $5`) + ` UNION ALL ` +
+		of(isBank+` AND (`+isBankPaid+` OR `+isBankKept+`) AND `+entryDate+` BETWEEN $6 AND $5`) + ` ORDER BY 1, 2`
 
 	var employee, name, document string
 	forEach(v.queue(sql, args...), []any{&employee, &name, &document}, func() (err error) {

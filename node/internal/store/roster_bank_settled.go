@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"encoding/json/v2"
+	"maps"
 	"slices"
 	"time"
 
@@ -11,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
@@ -23,19 +23,18 @@ import (
 
 // settleWithdrawn records the settled hours of the days that lose banked overtime. It must run under the company's lock, before
 // those days are written.
-func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, withdrawn map[fold.DayKey]summary.Summary) error {
-	if v.deployed = db.Deployed(); len(withdrawn) == 0 || !v.deployed.Allows(upgrade.PayLists) {
+func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[string]map[attendance.Date]bank.Change) error {
+	if v.deployed = db.Deployed(); len(changes) == 0 || !v.deployed.Allows(upgrade.PayLists) {
 		return nil
 	}
-	before := make(map[string]map[attendance.Date]summary.Summary)
+	before := make(map[string]map[attendance.Date]bank.Withdrawal)
 	q := bank.Query{From: attendance.MaxDate}
-	for key, day := range withdrawn {
-		if before[key.Employee] == nil {
-			before[key.Employee] = make(map[attendance.Date]summary.Summary)
-			q.Only = append(q.Only, key.Employee)
+	for _, employee := range slices.Sorted(maps.Keys(changes)) {
+		if days := bank.Withdrawals(changes[employee]); len(days) > 0 {
+			before[employee] = days
+			q.Only = append(q.Only, employee)
+			q.From = min(q.From, slices.Min(slices.Collect(maps.Keys(days))))
 		}
-		before[key.Employee][key.Date] = day
-		q.From = min(q.From, key.Date)
 	}
 	return db.settleAccounts(ctx, v, q, func(a *bank.Account) []bank.Settled { return a.Settle(before[a.Employee]) })
 }

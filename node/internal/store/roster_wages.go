@@ -83,13 +83,16 @@ func (db *DB) WageRates(ctx context.Context, home, company string, employees []s
 	return rates, err
 }
 
-// WageHistory returns a person's wages.HistoryDocument.
-func (db *DB) WageHistory(ctx context.Context, home, company, employee string) (history []wages.Change, err error) {
+// RatesAndHistory is WageRates, and for a single employee also returns her wages.HistoryDocument.
+func (db *DB) RatesAndHistory(ctx context.Context, home, company string, employees []string) (rates map[string]wages.Rates, history []wages.Change, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
-		v.queueEmployeeDocument(employee, wages.HistoryDocument, &history)
+		rates = v.documentsOf[wages.Rates](wages.Document, employees)
+		if len(employees) == 1 {
+			v.queueEmployeeDocument(employees[0], wages.HistoryDocument, &history)
+		}
 		return nil
 	})
-	return history, err
+	return rates, history, err
 }
 
 // PlansAndRates reads the plans of some people, in their order and with their drafts, and their rates.

@@ -230,7 +230,7 @@ func anOlderMigrateChangesNothing(t *testing.T, own *testStore) {
 // TestRightsChangeWithTheSchema holds that each change of the rights has a migration. Without one, two releases with
 // different rights have the same version, and the daily migrate of the older one revokes what the newer one needs.
 func TestRightsChangeWithTheSchema(t *testing.T) {
-	const known = "schema 40, rights f6975192"
+	const known = "schema 41, rights f6975192"
 	for _, engine := range []Engine{CockroachDB, PostgreSQL} {
 		version, err := SchemaVersion(engine)
 		if err != nil {

@@ -84,7 +84,7 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 			fmt.Fprintf(out, "change %d: %s gets %s of %s for %s\n", p.Change, p.Employee, quantity, p.Amount, p.Period)
 		}
 		for _, seq := range books.Unnamed[unnamed:] {
-			fmt.Fprintf(out, "change %d: a list is not paid, because its employee is erased; settle it by hand\n", seq)
+			fmt.Fprintf(out, "change %d: nothing is paid to or taken from an erased employee; settle that by hand\n", seq)
 		}
 	}
 	return nil

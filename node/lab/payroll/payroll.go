@@ -17,7 +17,7 @@ type Books struct {
 	Lists    Lists // those that wait for their period
 	Payments []Payment
 	Erased   map[string]int64 // the number of each employee's erasure
-	Unnamed  []int64          // closings with a list that an erasure has renamed
+	Unnamed  []int64          // closings that a person must check, because they concern an erased employee
 	Handled  int64            // after a restore, the changes up to this number are read for the second time
 }
 
@@ -91,16 +91,18 @@ func (b *Books) pay(closing *change, lists Lists) {
 		days := math.Round((due[k].Days+float64(sign)*l.Days)*1e6) / 1e6
 		due[k] = Line{l.Amount, due[k].Seconds + sign*l.Seconds, days}
 	}
+	renamed := false
 	for employee, lines := range lists {
+		renamed = renamed || strings.HasPrefix(employee, "erased-")
 		for _, l := range lines {
 			add(employee, l, 1)
 		}
 	}
-	gone := make(map[string]bool) // who was paid for this period, and has been erased since
+	gone := make(map[string]bool) // who was paid for this period, and has been erased since or may have been
 	for _, p := range b.Payments {
 		if p.Period == closing.Document.Period {
 			add(p.Employee, p.Line, -1)
-			gone[p.Employee] = gone[p.Employee] || p.Change < b.Erased[p.Employee]
+			gone[p.Employee] = gone[p.Employee] || p.Change < b.Erased[p.Employee] || (renamed && len(lists[p.Employee]) == 0)
 		}
 	}
 	inOrder := func(x, y key) int {
@@ -108,8 +110,8 @@ func (b *Books) pay(closing *change, lists Lists) {
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(due), inOrder) {
 		switch l := due[k]; {
-		case gone[k.employee], l.Seconds == 0 && l.Days == 0:
-		case !strings.HasPrefix(k.employee, "erased-"):
+		case l.Seconds == 0 && l.Days == 0:
+		case !gone[k.employee] && !strings.HasPrefix(k.employee, "erased-"):
 			b.Payments = append(b.Payments, Payment{closing.Seq, k.employee, closing.Document.Period, l})
 		case !slices.Contains(b.Unnamed, closing.Seq):
 			b.Unnamed = append(b.Unnamed, closing.Seq)

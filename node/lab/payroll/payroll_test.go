@@ -140,6 +140,12 @@ func TestAnErasedEmployeeIsPaidOnce(t *testing.T) {
 	if !slices.Equal(b.Payments, once) || !slices.Equal(b.Unnamed, []int64{5}) {
 		t.Errorf("the books are %+v, want %v and an unnamed list in change 5", b, once)
 	}
+
+	late := newBooks() // it reads the second closing only after the erasure has renamed its list
+	late.read(t, list("anna", 3600), closing("nov", 1), list("erased-5c1d", 3600), closing("nov", 1), annaErased)
+	if !slices.Equal(late.Payments, once[:1]) {
+		t.Errorf("a consumer that lags behind has paid %v, want %v", late.Payments, once[:1])
+	}
 }
 
 func TestRecoveryFromARestorePaysNothingTwiceAndTakesNothingBack(t *testing.T) {

@@ -95,6 +95,7 @@ components:
             unrequested_seconds: {type: integer, description: "The part of `unapproved_seconds` that no request covers, under `only_requested`."}
             banked_seconds: {type: integer, description: "Overtime that becomes time off. Part of the worked time, but not of the overtime."}
             banked_paid_out_seconds: {type: integer, description: "The part of the overtime that was banked earlier, and is not among the worked time."}
+            settled_seconds: {type: integer, description: "Work that the days and adjustments show as paid, but that the bank has already compensated. It is in none of the paid figures."}
             waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
     AttendanceReport:
       allOf:

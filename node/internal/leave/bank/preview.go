@@ -8,26 +8,21 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
-// Change is a day before and after a change that is not stored yet.
-type Change struct{ Before, After summary.Summary }
-
 // Concerns reports whether a change of a date can alter the account.
 func (a *Account) Concerns(date attendance.Date, c *Change) bool {
 	isSettled := len(a.settledOn(date).Hours) > 0
-	return isSettled || c.Before.TimeOffTaken() != c.After.TimeOffTaken() || len(c.Before.Banking)+len(c.After.Banking) > 0
+	otherWork := c.After.WorkedRounded != c.Before.WorkedRounded
+	return isSettled || otherWork || c.Before.TimeOffTaken() != c.After.TimeOffTaken() || len(c.Before.Banking)+len(c.After.Banking) > 0
 }
 
 // Changed returns a copy of the account as it will be when a fold has stored some changes, with the hours that this fold will settle.
 func (a *Account) Changed(changes map[attendance.Date]Change) *Account {
 	var uses []Use
-	withdrawn := make(map[attendance.Date]summary.Summary)
 	for date, c := range changes {
 		uses = append(uses, Use{date, c.After.TimeOffTaken() - c.Before.TimeOffTaken()})
-		if Withdraws(c.Before.Banking, c.After.Banking) {
-			withdrawn[date] = c.Before
-		}
 	}
 	next := a.With(uses)
+	withdrawn := Withdrawals(changes)
 	settled := next.Settle(withdrawn)
 	unchanged := slices.DeleteFunc(slices.Clone(a.Settled), func(s Settled) bool { _, replaced := withdrawn[s.WorkDate]; return replaced })
 	next.Settled = append(unchanged, settled...)

@@ -60,9 +60,37 @@ func (o *Offset) subtract(other Offset) {
 	o.Banked = summary.SubtractBanked(o.Banked, other.Banked)
 }
 
-// Withdraws reports whether a day has lost banked hours, or has them on other terms.
-func Withdraws(before, after []attendance.Banked) bool {
-	return losesHours(summary.SubtractBanked(after, before))
+// Change is a day before and after a fold.
+type Change struct{ Before, After summary.Summary }
+
+// Withdrawal is a day that is about to lose banked hours, or to have them on other terms.
+type Withdrawal struct {
+	Day summary.Summary // as it was
+	// Removed is the part of its overtime that becomes regular work because other dates of the week have lost as much. Those hours
+	// count as removed, and not as paid in another way. Otherwise the correction of a week would deduct used hours from pay.
+	Removed int64
+}
+
+// Withdrawals returns those among one person's changes, by date.
+func Withdrawals(changes map[attendance.Date]Change) map[attendance.Date]Withdrawal {
+	const sameWeek = 6
+	all := make(map[attendance.Date]Withdrawal)
+	explained := make(map[attendance.Date]int64) // the loss that has been set against the overtime of a date
+	for _, date := range slices.Sorted(maps.Keys(changes)) {
+		c := changes[date]
+		if !losesHours(summary.SubtractBanked(c.After.Banking, c.Before.Banking)) {
+			continue
+		}
+		var lost int64
+		for other := date - sameWeek; other <= date+sameWeek; other++ {
+			if other != date {
+				lost += changes[other].Before.WorkedRounded - changes[other].After.WorkedRounded - explained[other]
+			}
+		}
+		explained[date] = max(min(lost, c.After.Regular()-c.Before.Regular()), 0)
+		all[date] = Withdrawal{c.Before, explained[date]}
+	}
+	return all
 }
 
 func losesHours(difference []attendance.Banked) bool {
@@ -86,10 +114,10 @@ func (a *Account) AddVersion(day *attendance.Day, paidOn attendance.Date) {
 
 // Settle returns the new records of some days that are about to lose banked hours. The account must still have these days as they
 // are given here, and all the time off that is booked. An expiry or a payout in an open run settles nothing, because it is not paid yet.
-func (a *Account) Settle(before map[attendance.Date]summary.Summary) (list []Settled) {
+func (a *Account) Settle(before map[attendance.Date]Withdrawal) (list []Settled) {
 	used := a.replay(attendance.MaxDate, attendance.MaxDate).used
 	for _, date := range slices.Sorted(maps.Keys(before)) {
-		day := before[date]
+		day := before[date].Day
 		earlier := a.settledOn(date)
 		offset, gone := earlier.offset(&day)
 		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: gone, Paid: earlier.Paid}
@@ -97,6 +125,7 @@ func (a *Account) Settle(before map[attendance.Date]summary.Summary) (list []Set
 			moved := offset.Pay()
 			s.Paid = day.WorkedRounded - day.BankedRounded - moved.BankedRounded
 		}
+		s.Paid += before[date].Removed
 		for _, b := range attendance.AddBanked(day.Banking, offset.Banked) {
 			if timeOff := min(used[originOf(date, b)], b.TimeOffSeconds); timeOff > 0 {
 				b = partOf(b, int64(math.Round(float64(timeOff)/b.Ratio)))
@@ -115,13 +144,13 @@ func (a *Account) Settle(before map[attendance.Date]summary.Summary) (list []Set
 func (a *Account) SettleAdjustments(from attendance.Date) []Settled {
 	was := *a
 	was.adjustments = slices.Clone(a.adjustments)
-	before := make(map[attendance.Date]summary.Summary)
+	before := make(map[attendance.Date]Withdrawal)
 	for i, m := range a.adjustments {
 		if m.bookedOn < from || FirstOpen(m.bookedOn, a.Closed) != m.bookedOn || len(a.settledOn(m.date).Hours) > 0 {
 			continue
 		}
 		if _, found := before[m.date]; !found && losesHours(m.banked) {
-			before[m.date] = m.before
+			before[m.date] = Withdrawal{Day: m.before}
 		}
 		if _, found := before[m.date]; found {
 			was.adjustments[i].banked = nil

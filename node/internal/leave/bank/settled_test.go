@@ -118,3 +118,29 @@ func TestAnAccountFollowsItsHolder(t *testing.T) {
 		}
 	}
 }
+
+func TestOvertimeThatAWeekLosesIsADebt(t *testing.T) {
+	friday := dayWith(6, hoursAt{2, 1.5, 1})
+	for name, c := range map[string]struct {
+		monday  attendance.Day
+		offsets int
+		balance int64
+	}{
+		"Monday loses two hours":        {dayWith(8), 0, -2},
+		"Monday becomes a paid holiday": {dayWith(0, hoursAt{10, 3, 0}), 1, 0},
+	} {
+		account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}}
+		document, err := json.Marshal(friday)
+		if err != nil || account.AddDay(firstDate, document) != nil {
+			t.Fatal(err)
+		}
+		account = account.With([]bank.Use{{Date: firstDate + 3, Seconds: 2 * 3600}}).Changed(map[attendance.Date]bank.Change{
+			firstDate - 4: {Before: summary.Of(dayWith(10)), After: summary.Of(c.monday)},
+			firstDate:     {Before: summary.Of(friday), After: summary.Of(dayWith(8))},
+		})
+		offsets := account.Offsets(firstDate-4, firstDate)
+		if balance := account.Statement(firstDate, firstDate+5).Balance; len(offsets) != c.offsets || balance != c.balance*3600 {
+			t.Errorf("%s: the offsets are %v and the balance is %d seconds, want %d offsets and %d hours", name, offsets, balance, c.offsets, c.balance)
+		}
+	}
+}

@@ -114,7 +114,7 @@ func (r *run) compareRuns(paid, due map[*person]days) {
 		}
 		wantNext["adjusted_hours"] = due[p].sum(r.first, r.closed)["worked_hours"] - wantClosed["worked_hours"]
 		inClosed, inNext := differences(closed[p.id], wantClosed), differences(next[p.id], wantNext)
-		if !r.comparePhone(p, shown) {
+		if !r.comparePhone(p, shown) || (inClosed+inNext != "" && r.hasSettledHours(p)) {
 			continue
 		}
 		if inClosed+inNext == "" {

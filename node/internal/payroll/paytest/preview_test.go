@@ -126,7 +126,14 @@ func (r *run) comparePreview(p proposal) {
 
 // exportWithWaiting adds the inbox's waiting time to the export, which has no column for it.
 func (r *run) exportWithWaiting(from, to date) map[string]amounts {
-	all := r.exportOfDays(from, to)
+	all := r.export(from, to)
+	for id, paid := range r.bankPayouts(to+1, max(r.today, to+1)) { // a preview has the payouts until today
+		for name, hours := range paid {
+			if all[id] != nil {
+				all[id][name] += hours
+			}
+		}
+	}
 	for _, day := range r.inbox(from, to) {
 		if all[day.Employee] == nil {
 			all[day.Employee] = amounts{}

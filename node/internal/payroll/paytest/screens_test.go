@@ -150,7 +150,7 @@ func (r *run) adjustmentsPaid(from date) map[string]amounts {
 func (r *run) compareScreens(from, to date) {
 	dates := fmt.Sprintf("from=%s&to=%s", from, to)
 	export := r.export(from, to)
-	ofDays := r.exportOfDays(from, to)
+	ofDays := r.withoutSettled(r.exportOfDays(from, to), from, to)
 	adjusted := r.adjustmentsPaid(from)
 	grid := r.screen("/v1/timesheets?fresh=1&" + dates)
 	totals := r.screen("/v1/totals?fresh=1&" + dates)

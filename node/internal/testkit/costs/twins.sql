@@ -104,10 +104,11 @@ SELECT home, company, employee, md5(employee || date)::uuid, date, date, 'approv
     'employee', employee, 'kind', 'vacation', 'from', date, 'to', date, 'part', 'full', 'state', 'approved', 'days', 1), midnight, midnight
 FROM leave ORDER BY date, i;
 
--- Each month is signed off, and has an import. A person keeps the records of her last 20 imports.
+-- Each month is signed off, and has its frozen list and an import. A person keeps the records of her last 20 imports.
 INSERT INTO employee_documents (crdb_region, company_id, employee_id, name, document)
 SELECT e.home, e.company, employee, name, document FROM e, months, LATERAL (VALUES
     (true, 'sign-off:' || first || ':' || last, format('{"date":"%s","by":"%s","version":"seed"}', first, manager)),
+    (last < e.today - 62, 'pay:' || first, format('{"period":"seed","from":"%s","to":"%s","payable":[]}', first, last)),
     (first > e.today - interval '22 months', 'import:' || md5(first::text), format('{"import":"%s","from":"%s","date":"%s"}', md5(first::text), first, last))
 ) AS k (kept, name, document)
 WHERE kept ORDER BY first, i;

@@ -32,6 +32,13 @@ const t = texts({
     "الساعات المدخرة عُمل بها لكنها لا تُدفع الآن. المصروف منها عُمل به سابقًا، وهو ضمن العمل الإضافي.",
     "转调休的加班计入工时，但本期不计薪。折算的加班是以前的工时，已包含在加班中。",
   ],
+  alreadySettled: [
+    "A change has made {hours} of banked overtime payable. Those hours were already taken or paid out, so they are not paid again.",
+    "Durch eine Änderung wären {hours} angesparte Überstunden zu bezahlen. Sie wurden bereits genommen oder ausgezahlt und werden nicht noch einmal bezahlt.",
+    "Un cambio ha hecho pagaderas {hours} de horas extra acumuladas. Ya se disfrutaron o se pagaron, así que no se pagan de nuevo.",
+    "جعل تغييرٌ {hours} من الساعات المدخرة مستحقة الدفع. وقد سبق أخذها أو صرفها، فلا تُدفع مرة أخرى.",
+    "一项更改使 {hours} 的调休加班变为计薪加班。这些工时已调休或已支付，因此不再重复计薪。",
+  ],
   onTop: [
     "Time off and public holidays are not worked, and are paid in addition.",
     "Abwesenheiten und Feiertage sind keine Arbeitszeit und werden zusätzlich bezahlt.",
@@ -73,7 +80,13 @@ function explanationOf(totals: Schemas["PayTotals"]): string {
   const rates = (totals.overtime_rates ?? []).filter(({ seconds }) => seconds);
   const byRate = rates.map(({ multiplier, seconds }) => `${fieldName(`overtime_hours:${multiplier}`)}: ${duration(seconds)}.`);
   const onTop = Boolean(totals.absence_seconds || totals.holiday_seconds);
-  return [t(totals.banked_seconds || totals.banked_paid_out_seconds ? "sumWithBank" : "sum"), ...byRate, onTop && t("onTop")]
+  const settled = totals.settled_seconds ?? 0;
+  return [
+    t(totals.banked_seconds || totals.banked_paid_out_seconds ? "sumWithBank" : "sum"),
+    ...byRate,
+    settled > 0 && t("alreadySettled", { hours: duration(settled) }),
+    onTop && t("onTop"),
+  ]
     .filter(Boolean)
     .join(" ");
 }
