@@ -699,8 +699,9 @@ paths:
 
         Under `outside_shift.overtime_requests`, a `note` with the `source` `requested-overtime` requests the time between `from`
         and `until`, before or after it is worked. It lasts one day at most, and covers all work in it, whatever its work date.
-        `requested-time-off` also chooses time off where the company's `overtime_bank` leaves the choice. A refusal declines the
-        time that nothing else has decided.
+        `requested-time-off` also chooses time off where the company's `overtime_bank` leaves the choice. If some of that overtime
+        is always paid, the request and its acceptance are a conflict with the field `overtime_bank`. A manager's refusal declines
+        the time that nothing else has decided.
 
         A correction of the caller's own day is a request too, unless the company has the setting `self_approval`. An
         employee may have 100 undecided requests; one more is a conflict.
@@ -1663,6 +1664,14 @@ paths:
         - {$ref: "#/components/parameters/FromDate"}
         - {$ref: "#/components/parameters/ToDate"}
         - {$ref: "#/components/parameters/Fresh"}
+        - name: overtime_from
+          in: query
+          description: With `overtime_until`, asks for `time_off_allowed`. Both are written like the times of a correction.
+          schema: {type: string, maxLength: 200}
+        - name: overtime_until
+          in: query
+          description: The end of the overtime that begins at `overtime_from`.
+          schema: {type: string, maxLength: 200}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -6087,6 +6096,7 @@ components:
             overtime_requests: {type: boolean, description: "As in today's setting `outside_shift`."}
             only_requested: {type: boolean, description: "As in today's setting `outside_shift`."}
             overtime_bank: {$ref: "#/components/schemas/OvertimeBank"}
+            time_off_allowed: {type: boolean, description: Whether a request from `overtime_from` to `overtime_until` may choose time off.}
             latest_punches:
               type: array
               description: |
@@ -6806,6 +6816,7 @@ components:
             unrequested_seconds: {type: integer, description: "The part of `unapproved_seconds` that no request covers, under `only_requested`."}
             banked_seconds: {type: integer, description: "Overtime that becomes time off. Part of the worked time, but not of the overtime."}
             banked_paid_out_seconds: {type: integer, description: "The part of the overtime that was banked earlier, and is not among the worked time."}
+            settled_seconds: {type: integer, description: "Work that the days and adjustments show as paid, but that the bank has already compensated. It is in none of the paid figures."}
             waiting_seconds: {$ref: "#/components/schemas/WaitingSeconds"}
     AttendanceReport:
       allOf:
@@ -7174,6 +7185,9 @@ components:
         settings: {type: array, items: {$ref: "#/components/schemas/Settings"}}
         schedules: {type: array, items: {$ref: "#/components/schemas/Schedule"}}
         holidays: {type: array, items: {$ref: "#/components/schemas/HolidayEntry"}}
+        banked_kind:
+          type: string
+          description: The reference of the kind `banked_overtime`. It is present only if work has covered some of that time off.
         upgrades:
           type: array
           description: The dates from which newer rules versions calculate the hours. Earlier dates have rules version 5.
@@ -8224,6 +8238,15 @@ components:
         shares: {type: array, items: {$ref: "#/components/schemas/Share"}}
         banked: {type: array, items: {$ref: "#/components/schemas/Banked"}}
         overtime_by_day: {$ref: "#/components/schemas/OvertimeByDay"}
+        approved_overtime:
+          type: array
+          description: The time outside the shifts that accepted requests cover, whether or not it was worked. It is no part of the target.
+          items:
+            type: object
+            required: [start, end]
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
         rounding: {$ref: "#/components/schemas/Rounding"}
         complete: {$ref: "#/components/schemas/DayCompleteness"}
         provisional: {type: boolean, description: "The date is not over, or a session is open."}
@@ -9010,6 +9033,7 @@ components:
           description: Whole seconds after which a retry makes sense, as in `Retry-After`.
           minimum: 1
         trace_id: {$ref: "#/components/schemas/TraceID"}
+        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
     FileProblem:
       type: object
       required: [type, title, status, detail, code, final]
@@ -9017,7 +9041,6 @@ components:
         <<: *problem
         result: {$ref: "#/components/schemas/RosterResult"}
         fault: {$ref: "#/components/schemas/FileFault"}
-        unanswered: {$ref: "#/components/schemas/UnansweredAmounts"}
   responses:
     Refused:
       description: The request failed. `code` says why, and `final` whether repeating it can help.

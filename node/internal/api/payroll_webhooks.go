@@ -2,10 +2,13 @@ package api
 
 import (
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 func (a *API) listWebhooks(c *call) (reply, error) {
@@ -28,6 +31,9 @@ func (a *API) listWebhooks(c *call) (reply, error) {
 // editWebhook makes a request about a webhook of the caller's company, as the caller.
 func (a *API) editWebhook(c *call, r *webhooks.Request) (webhooks.Webhook, error) {
 	if err := c.parameters().err; err != nil {
+		return webhooks.Webhook{}, err
+	}
+	if err := a.store.Deployed().Check(upgrade.PayLists); err != nil && slices.Contains(r.Target.Kinds, string(fold.ChangePay)) {
 		return webhooks.Webhook{}, err
 	}
 	r.By = c.by().Person()

@@ -150,7 +150,7 @@ type decision struct {
 }
 
 // Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues, a *NeedsPlan,
-// a *NeedsBalance, a *NeedsRota, a *NeedsLeave or a *NeedsPaidOut, the caller must add those facts and call Decide again.
+// a *NeedsBalance, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again

@@ -146,7 +146,8 @@ func Begin(ctx context.Context, store ExportStore, atHome AtHome, q ExportQuery,
 // ETag identifies the content of the export. It is strong: the same rows make the same bytes. Raise the leading 8 when
 // the columns or their format change.
 func (e *Export) ETag() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "8 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
+	pay, _ := json.Marshal(e.Pay, json.Deterministic(true)) // cannot fail, because it was decoded from JSON or calculated
+	sum := sha256.Sum256(fmt.Appendf(pay, "8 %d %d %s %s %s %s %s %s %s %q %t %q", e.Start.Unix(), e.End.Unix(),
 		e.Company, e.What, e.Format, e.From, e.To, e.mark,
 		e.Complete.Until, e.Complete.Outstanding, e.Complete.FoldsPending, e.Complete.Unchecked))
 	return `"` + hex.EncodeToString(sum[:16]) + `"`

@@ -134,10 +134,10 @@ func (s *Sheet) hasBankedDay() bool {
 
 func (o *Outcome) noteChange(key DayKey, before, after *attendance.Day) {
 	if o.Changes == nil {
-		o.Changes = make(map[string]map[attendance.Date]bank.Change)
+		o.Changes = make(map[string]bank.Changes)
 	}
 	if o.Changes[key.Employee] == nil {
-		o.Changes[key.Employee] = make(map[attendance.Date]bank.Change)
+		o.Changes[key.Employee] = make(bank.Changes)
 	}
 	o.Changes[key.Employee][key.Date] = bank.Change{Before: summary.OfDay(before), After: summary.OfDay(after)}
 }

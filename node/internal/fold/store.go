@@ -85,7 +85,7 @@ type Outcome struct {
 	Touched map[DayKey]Touched
 	// Changes has the days that change, by employee, if any day of the sheet has to do with banked overtime. The store settles the hours
 	// that these changes take from the bank before it writes the rest.
-	Changes map[string]map[attendance.Date]bank.Change
+	Changes map[string]bank.Changes
 }
 
 // Touched is the fold metadata in a day's row, which is updated when a fold leaves the document as it is.

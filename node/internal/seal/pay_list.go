@@ -66,15 +66,19 @@ func (c *payComparison) list() {
 	if sealed == nil && c.CoversPay {
 		sealed = new(Pay)
 	}
-	if sealed == nil || c.From < c.live.KeptFrom {
-		return
-	}
-	sealed = sealed.renamed(func(_, reference string) string {
-		kind, _ := c.Reveal(reference)
-		return kind
-	})
 	beside := c.live.Run.People[c.Statement.Employee]
 	live := payOf(&beside)
+	if c.From < c.live.KeptFrom {
+		return
+	}
+	if sealed == nil {
+		sealed = live // an earlier release has sealed only the days, which must then add up to any list that the export would pay
+	} else {
+		sealed = sealed.renamed(func(_, reference string) string {
+			kind, _ := c.Reveal(reference)
+			return kind
+		})
+	}
 	switch {
 	case !same(sealed.List, live.List):
 		c.add(true, nil, "the run's list was altered: %s", changedLines(sealed.List, live.List))

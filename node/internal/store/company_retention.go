@@ -144,12 +144,15 @@ func (r *Retained) begin(ctx context.Context, v *companyView, today attendance.D
 	return err
 }
 
-// leaversSQL finds employees who have left and who have no hours on any date that is kept. A back-dated departure turns
+// leaversSQL finds employees who have left and who are paid nothing on any date that is kept. A back-dated departure turns
 // the later days into empty ones, which do not count as hours.
 const leaversSQL = `FROM employees AS e WHERE HERE(e) AND e.active_to < ` + older + `
 	AND NOT EXISTS (SELECT 1 FROM days AS d WHERE HERE(d) AND d.employee_id = e.employee_id AND d.work_date >= $4::date
 		AND (d.status <> 'not_employed' OR d.punches > 0))
-	AND NOT EXISTS (SELECT 1 FROM adjustments AS a WHERE HERE(a) AND a.employee_id = e.employee_id AND a.work_date >= $4::date)`
+	AND NOT EXISTS (SELECT 1 FROM adjustments AS a WHERE HERE(a) AND a.employee_id = e.employee_id AND (a.work_date >= $4::date
+		OR (a.document::jsonb->>'booked_on')::date >= $4::date))
+	AND NOT EXISTS (SELECT 1 FROM employee_documents AS t WHERE HERE(t) AND t.employee_id = e.employee_id
+		AND (` + isPayout + ` OR ` + isBankPaid + `) AND ` + entryDate + ` >= $4::date)`
 
 // expiring returns companyTables and one more entry, for the empty days of the employees that leaversSQL finds. Those
 // days would otherwise keep the employees' ids in the database.

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
@@ -23,38 +23,52 @@ import (
 
 // settleWithdrawn records the settled hours of the days that lose banked overtime. It must run under the company's lock, before
 // those days are written.
-func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[string]map[attendance.Date]bank.Change) error {
+func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[string]bank.Changes) error {
 	if v.deployed = db.Deployed(); len(changes) == 0 || !v.deployed.Allows(upgrade.PayLists) {
 		return nil
 	}
-	before := make(map[string]map[attendance.Date]bank.Withdrawal)
-	q := bank.Query{From: attendance.MaxDate}
-	for _, employee := range slices.Sorted(maps.Keys(changes)) {
-		if days := bank.Withdrawals(changes[employee]); len(days) > 0 {
-			before[employee] = days
-			q.Only = append(q.Only, employee)
-			q.From = min(q.From, slices.Min(slices.Collect(maps.Keys(days))))
-		}
-	}
-	return db.settleAccounts(ctx, v, q, func(a *bank.Account) []bank.Settled { return a.Settle(before[a.Employee]) })
+	return db.settleAccounts(ctx, v, changes, (*bank.Account).Settle)
 }
 
 // settleAdjusted records the settled hours of the adjustments that the previous release has left in the open runs from a date on.
 func (db *DB) settleAdjusted(ctx context.Context, v *companyView, from attendance.Date) error {
-	employees, err := v.collect(ctx, pgx.RowTo[string], `SELECT DISTINCT a.employee_id FROM adjustments AS a WHERE HERE(a) AND `+booked+`
-		AND a.document LIKE '%`+bank.Marker+`%'`, from.Time(), attendance.MaxDate.Time())
-	if err != nil || len(employees) == 0 {
+	if today, err := v.bankingToday(ctx); err != nil || today == 0 {
 		return err
 	}
-	return db.settleAccounts(ctx, v, bank.Query{Only: employees}, func(a *bank.Account) []bank.Settled { return a.SettleAdjustments(from) })
+	changes := make(map[string]bank.Changes)
+	var document string
+	adjustments := v.queue(`SELECT a.document FROM adjustments AS a WHERE HERE(a) AND `+booked+` ORDER BY a.seq`, from.Time(), attendance.MaxDate.Time())
+	forEach(adjustments, []any{&document}, func() error {
+		var a fold.Adjustment
+		if err := json.Unmarshal([]byte(document), &a); err != nil {
+			return unknownDocument("adjustments", v.company, err)
+		}
+		if changes[a.Employee] == nil {
+			changes[a.Employee] = make(bank.Changes)
+		}
+		c, found := changes[a.Employee][a.WorkDate]
+		if c.After = summary.OfDay(&a.Day); !found {
+			c.Before = c.After.PayBeyond(new(timesheet.OfAdjustment(&a)))
+		}
+		changes[a.Employee][a.WorkDate] = c
+		return nil
+	})
+	if err := v.tx.Flush(ctx); err != nil {
+		return err
+	}
+	return db.settleAccounts(ctx, v, changes, (*bank.Account).SettleStored)
 }
 
-// settleAccounts stores what settle returns for the accounts of q.Only, which it gets with all the time off that is booked.
-func (db *DB) settleAccounts(ctx context.Context, v *companyView, q bank.Query, settle func(*bank.Account) []bank.Settled) error {
-	q.Company = v.company
-	q.Today = dateOf(time.Now())
-	q.To = attendance.MaxDate
-	q.Limit = bank.PageSize
+// settleAccounts stores what settle returns for each account from which the changes withdraw hours. It gets the account with all the
+// time off that is booked.
+func (db *DB) settleAccounts(ctx context.Context, v *companyView, changes map[string]bank.Changes, settle func(*bank.Account, bank.Changes) []bank.Settled) error {
+	q := bank.Query{Company: v.company, From: attendance.MaxDate, To: attendance.MaxDate, Today: dateOf(time.Now()), Limit: bank.PageSize}
+	for _, employee := range slices.Sorted(maps.Keys(changes)) {
+		if dates := changes[employee].Withdrawn(); len(dates) > 0 {
+			q.Only = append(q.Only, employee)
+			q.From = min(q.From, dates[0])
+		}
+	}
 	var records []change.Delta[fold.DayKey, bank.Settled]
 	for q.Only = range slices.Chunk(q.Only, q.Limit) {
 		accounts, err := db.bookedBanks(ctx, v, q)
@@ -62,12 +76,8 @@ func (db *DB) settleAccounts(ctx context.Context, v *companyView, q bank.Query, 
 			return err
 		}
 		for _, a := range accounts {
-			for _, s := range settle(a) {
-				record := change.Delta[fold.DayKey, bank.Settled]{Key: fold.DayKey{Employee: a.Employee, Date: s.WorkDate}}
-				if len(s.Hours) > 0 {
-					record.New = &s
-				}
-				records = append(records, record)
+			for _, s := range settle(a, changes[a.Employee]) {
+				records = append(records, change.Delta[fold.DayKey, bank.Settled]{Key: fold.DayKey{Employee: a.Employee, Date: s.WorkDate}, New: &s})
 			}
 		}
 	}
@@ -115,15 +125,17 @@ func (db *DB) bookedBanks(ctx context.Context, v *companyView, q bank.Query) ([]
 	return r.accounts, nil
 }
 
-// queueVersions reads the stored days and the adjustments of the dates that have settled hours. They may have lost all that the
+// queueVersions reads the stored days and the adjustments of the dates in which settled hours can lie. They may have lost all that the
 // statements for the bank look for.
 func (r *bankRead) queueVersions(v *companyView) {
 	var employees []string
 	var dates []time.Time
 	for _, id := range r.employees {
 		for _, s := range r.byID[id].Settled {
-			employees = append(employees, id)
-			dates = append(dates, s.WorkDate.Time())
+			for _, date := range s.Dates() {
+				employees = append(employees, id)
+				dates = append(dates, date.Time())
+			}
 		}
 	}
 	if len(employees) == 0 {

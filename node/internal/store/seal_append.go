@@ -171,13 +171,20 @@ func (s *sealStep) add(e *seal.LogEntry) error {
 
 // close seals the next page of people in a closed period, and adds the closing entry after the last page. Listing the
 // people who have days or are in the roster finds everyone, because closing the period has just folded everyone with a
-// punch. It returns the period, or nil if the page must wait for a fold.
+// punch, apart from someone outside the roster who is only paid an adjustment. It returns the period, or nil if the page must wait for a fold.
 func (s *sealStep) close(ctx context.Context, p *seal.Period) (*seal.Period, error) {
 	at := p.Progress
 	ids, err := queryStrings(ctx, s.v.tx, s.db.foldedSQL(), s.v.home, s.v.company, at.After, sealBatch)
 	if err != nil {
 		return nil, err
 	}
+	paid, err := s.v.collect(ctx, pgx.RowTo[string], `SELECT t.employee_id FROM employee_documents AS t
+		WHERE HERE(t) AND `+isPayList+` AND t.name = $4 AND t.employee_id > $5 ORDER BY t.employee_id LIMIT $6`, payPrefix+p.From.String(), at.After, sealBatch)
+	if err != nil {
+		return nil, err
+	}
+	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, paid...))))
+	ids = ids[:min(len(ids), sealBatch)]
 	unfolded, err := s.unfolded(ctx, p, ids)
 	if err != nil {
 		return nil, err

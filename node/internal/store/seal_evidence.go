@@ -122,7 +122,7 @@ func (db *DB) SealedPeople(ctx context.Context, home, company, after string, lim
 	}
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		ids, err = v.last().collect(ctx, pgx.RowTo[string],
-			`SELECT employee_id FROM (`+of("days")+` UNION `+of("employees")+` UNION `+of("seals")+`) AS e ORDER BY employee_id LIMIT $5`, after, limit)
+			`SELECT employee_id FROM (`+of("days")+` UNION `+of("employees")+` UNION `+of("seals")+` UNION `+of("employee_documents")+`) AS e ORDER BY employee_id LIMIT $5`, after, limit)
 		return err
 	})
 	return ids, err

@@ -77,8 +77,10 @@ func TestAlteringWhatASealedRunPaysFailsTheCheck(t *testing.T) {
 		s.wantCommand(1, s.check(), "FAULT .* ben: .*"+edit.finding)
 		s.sql(fmt.Sprintf(update, edit.to, edit.from, edit.name))
 	}
-	s.sql(`UPDATE employee_documents SET employee_id = 'max' WHERE company_id = $1 AND name LIKE 'entry:%'`)
-	s.wantCommand(1, s.check(), "FAULT .* ben: a payout was altered", "FAULT .* max: a payout was altered")
+	for _, other := range []string{"max", "nobody"} {
+		s.sql(`UPDATE employee_documents SET employee_id = '` + other + `' WHERE company_id = $1 AND name LIKE 'entry:%'`)
+		s.wantCommand(1, s.check(), "FAULT .* ben: a payout was altered", "FAULT .* "+other+": a payout was altered")
+	}
 }
 
 func TestAnErasureKeepsWhatRunsPay(t *testing.T) {
@@ -128,5 +130,30 @@ func TestAClosingNeverPaysADeletedPayout(t *testing.T) {
 		s.wantOvertime("ben", -9, -3, map[bool]string{true: "", false: "2=1.00"}[deleted])
 		s.setWeek(false)
 		s.send(s.Token, "DELETE /v1/employees/ben/balance-entries/"+id, nil, nil)
+	}
+}
+
+func TestRetentionKeepsALeaverWhomAKeptRunPays(t *testing.T) {
+	longtest.Skip(t, "it folds more than a year")
+	t.Parallel()
+	s := newFarShop(t)
+	s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"study","days":9}]}`, "employees employee,active_to ben,<-500>")
+	s.given(strings.Replace(balanceEntry("ben", `"type":"payout","date":"<-5>","days":2,"kind":"study"`), " {", "?overdraw=1 {", 1))
+	s.setWeek(true)
+	s.Run("retention", "set", s.Company, "13", s.admin())
+	s.Run("retention", "apply", s.Company, s.admin())
+	s.wantText(weeksTotals, "payout_days:study=2")
+}
+
+func TestAPayoutChangesTheTagOfTheRawTotals(t *testing.T) {
+	t.Parallel()
+	s := newPayingShop(t)
+	tag := func() string {
+		return s.send(s.Token, s.expand("GET /v1/export/totals?from=<-2>&to=<-2>", ""), nil, nil).header.Get("ETag")
+	}
+	before := tag()
+	s.given(balanceEntry("max", `"type":"payout","date":"<-2>","days":1,"kind":"study"`))
+	if after := tag(); after == before || after == "" {
+		t.Errorf("the tag was %q and is %q", before, after)
 	}
 }

@@ -20,7 +20,7 @@ import (
 // banking is one person's account with what the draft changes about it.
 type banking struct {
 	account       *bank.Account
-	changes       map[attendance.Date]bank.Change
+	changes       bank.Changes
 	before, after version // without days; only the employment, the postings and the rules count
 	rates         wages.Rates
 }
@@ -33,7 +33,7 @@ func (c *comparison) readBanks(ctx context.Context, spans []fold.Span, sheet *fo
 	q := bank.Query{Company: c.Company, To: attendance.MaxDate, Today: c.Today, Limit: len(spans)}
 	for _, s := range spans {
 		if c.banks[s.Employee] == nil {
-			c.banks[s.Employee] = &banking{account: &bank.Account{Closed: bank.ClosedDates(sheet.Periods)}, changes: make(map[attendance.Date]bank.Change)}
+			c.banks[s.Employee] = &banking{account: &bank.Account{Closed: bank.ClosedDates(sheet.Periods)}, changes: make(bank.Changes)}
 			q.Only = append(q.Only, s.Employee)
 		}
 	}

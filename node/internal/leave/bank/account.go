@@ -111,8 +111,7 @@ type movement struct {
 	taken    int64
 	// absent says that the day, as it then is, lists time off for overtime, even if that costs no hours.
 	absent  bool
-	settled bool            // the movement keeps settled hours in the account
-	before  summary.Summary // the day before an adjustment that takes banked hours from it
+	settled bool // the movement keeps settled hours in the account
 }
 
 // Account has all that one person's bank depends on.
@@ -164,20 +163,12 @@ func (a *Account) AddAdjustment(date attendance.Date, document []byte) error {
 	var adjustment struct {
 		stored
 		BookedOn attendance.Date `json:"booked_on"`
-		Worked   int64           `json:"worked_rounded_seconds"`
-		Day      attendance.Day  `json:"day"`
+		Day      stored          `json:"day"`
 	}
 	err := json.Unmarshal(document, &adjustment)
 	adjustment.Absences = adjustment.Day.Absences
 	m := adjustment.movement(date)
 	m.bookedOn = adjustment.BookedOn
-	if losesHours(m.banked) {
-		m.before.Banking = summary.SubtractBanked(adjustment.Day.Banked, m.banked)
-		m.before.WorkedRounded = summary.OfDay(&adjustment.Day).WorkedRounded - adjustment.Worked
-		for _, b := range m.before.Banking {
-			m.before.BankedRounded += b.RoundedSeconds
-		}
-	}
 	if len(m.banked) > 0 || m.taken != 0 {
 		a.adjustments = append(a.adjustments, m)
 	}

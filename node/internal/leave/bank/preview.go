@@ -10,22 +10,23 @@ import (
 
 // Concerns reports whether a change of a date can alter the account.
 func (a *Account) Concerns(date attendance.Date, c *Change) bool {
-	isSettled := len(a.settledOn(date).Hours) > 0
-	otherWork := c.After.WorkedRounded != c.Before.WorkedRounded
+	isSettled := slices.ContainsFunc(a.Settled, func(s Settled) bool { return slices.Contains(s.Dates(), date) })
+	otherWork := c.After.WorkedRounded != c.Before.WorkedRounded || c.After.Regular() != c.Before.Regular()
 	return isSettled || otherWork || c.Before.TimeOffTaken() != c.After.TimeOffTaken() || len(c.Before.Banking)+len(c.After.Banking) > 0
 }
 
 // Changed returns a copy of the account as it will be when a fold has stored some changes, with the hours that this fold will settle.
-func (a *Account) Changed(changes map[attendance.Date]Change) *Account {
+func (a *Account) Changed(changes Changes) *Account {
 	var uses []Use
 	for date, c := range changes {
 		uses = append(uses, Use{date, c.After.TimeOffTaken() - c.Before.TimeOffTaken()})
 	}
 	next := a.With(uses)
-	withdrawn := Withdrawals(changes)
-	settled := next.Settle(withdrawn)
-	unchanged := slices.DeleteFunc(slices.Clone(a.Settled), func(s Settled) bool { _, replaced := withdrawn[s.WorkDate]; return replaced })
-	next.Settled = append(unchanged, settled...)
+	settled := next.Settle(changes)
+	isReplaced := func(old Settled) bool {
+		return slices.ContainsFunc(settled, func(s Settled) bool { return s.WorkDate == old.WorkDate })
+	}
+	next.Settled = append(slices.DeleteFunc(slices.Clone(a.Settled), isReplaced), settled...)
 
 	next.versions = make(map[attendance.Date][]version)
 	maps.Copy(next.versions, a.versions)

@@ -37,6 +37,18 @@ func dayWith(regular int64, overtime ...hoursAt) attendance.Day {
 	return day
 }
 
+// paidWithOffsets returns the hours that some days pay by multiplier, and the balance.
+func paidWithOffsets(pay summary.Summary, account *bank.Account) string {
+	for _, offset := range account.Offsets(attendance.MinDate, attendance.MaxDate) {
+		pay.Add(offset.Pay())
+	}
+	var got []string
+	for _, share := range pay.PaidShares() {
+		got = append(got, fmt.Sprint(share.Multiplier, "=", share.RoundedSeconds/3600))
+	}
+	return fmt.Sprint(strings.Join(got, " "), " balance=", account.Statement(firstDate, firstDate+5).Balance/3600)
+}
+
 func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 	banked := dayWith(8, hoursAt{4, 2, 1})
 	for name, c := range map[string]struct {
@@ -68,18 +80,10 @@ func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 		pay := summary.OfDay(&c.versions[0])
 		for i := range c.versions[1:] {
 			next := summary.OfDay(&c.versions[i+1])
-			account = account.Changed(map[attendance.Date]bank.Change{firstDate: {Before: pay, After: next}})
+			account = account.Changed(bank.Changes{firstDate: {Before: pay, After: next}})
 			pay = next
 		}
-		for _, offset := range account.Offsets(firstDate, firstDate) {
-			pay.Add(offset.Pay())
-		}
-		var got []string
-		for _, share := range pay.PaidShares() {
-			got = append(got, fmt.Sprint(share.Multiplier, "=", share.RoundedSeconds/3600))
-		}
-		got = append(got, fmt.Sprint("balance=", account.Statement(firstDate, firstDate+5).Balance/3600))
-		if got := strings.Join(got, " "); got != c.want {
+		if got := paidWithOffsets(pay, account); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}
@@ -134,13 +138,48 @@ func TestOvertimeThatAWeekLosesIsADebt(t *testing.T) {
 		if err != nil || account.AddDay(firstDate, document) != nil {
 			t.Fatal(err)
 		}
-		account = account.With([]bank.Use{{Date: firstDate + 3, Seconds: 2 * 3600}}).Changed(map[attendance.Date]bank.Change{
+		account = account.With([]bank.Use{{Date: firstDate + 3, Seconds: 2 * 3600}}).Changed(bank.Changes{
 			firstDate - 4: {Before: summary.Of(dayWith(10)), After: summary.Of(c.monday)},
 			firstDate:     {Before: summary.Of(friday), After: summary.Of(dayWith(8))},
 		})
 		offsets := account.Offsets(firstDate-4, firstDate)
 		if balance := account.Statement(firstDate, firstDate+5).Balance; len(offsets) != c.offsets || balance != c.balance*3600 {
 			t.Errorf("%s: the offsets are %v and the balance is %d seconds, want %d offsets and %d hours", name, offsets, balance, c.offsets, c.balance)
+		}
+	}
+}
+
+func TestSettledHoursFollowOvertimeToOtherDatesOfItsWeek(t *testing.T) {
+	weekly := [2]attendance.Day{dayWith(10), dayWith(6, hoursAt{4, 1.5, 1})}
+	daily := func(multiplier, ratio float64) [2]attendance.Day {
+		return [2]attendance.Day{dayWith(8, hoursAt{2, multiplier, ratio}), dayWith(8, hoursAt{2, multiplier, ratio})}
+	}
+	for name, c := range map[string]struct {
+		versions [][2]attendance.Day // of Monday and Friday
+		want     string
+	}{
+		"a daily rule banks them":      {[][2]attendance.Day{weekly, daily(1.5, 1)}, "0=16"},
+		"a daily rule pays them":       {[][2]attendance.Day{weekly, daily(1.5, 0)}, "0=16"},
+		"a daily rule pays more":       {[][2]attendance.Day{weekly, daily(2, 0)}, "0=16 1.5=-4 2=4"},
+		"it banks, and then pays them": {[][2]attendance.Day{weekly, daily(1.5, 1), daily(1.5, 0)}, "0=16"},
+		"the weekly rule returns":      {[][2]attendance.Day{weekly, daily(1.5, 0), weekly}, "0=16"},
+		"no overtime is left":          {[][2]attendance.Day{weekly, daily(1.5, 0), {dayWith(10), dayWith(10)}}, "0=16"},
+	} {
+		account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}}
+		document, err := json.Marshal(weekly[1])
+		if err != nil || account.AddDay(firstDate, document) != nil {
+			t.Fatal(err)
+		}
+		account = account.With([]bank.Use{{Date: firstDate + 3, Seconds: 4 * 3600}})
+		for i, next := range c.versions[1:] {
+			account = account.Changed(bank.Changes{
+				firstDate - 4: {Before: summary.Of(c.versions[i][0]), After: summary.Of(next[0])},
+				firstDate:     {Before: summary.Of(c.versions[i][1]), After: summary.Of(next[1])},
+			})
+		}
+		pay := summary.Of(c.versions[len(c.versions)-1][:]...)
+		if got := paidWithOffsets(pay, account); got != c.want+" balance=0" {
+			t.Errorf("%s: got %s, want %s and no balance", name, got, c.want)
 		}
 	}
 }

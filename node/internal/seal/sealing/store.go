@@ -28,7 +28,7 @@ type checkStore interface {
 	SealRows(ctx context.Context, home, company string, from int64, periods []string, limit int) ([]seal.Row, error)
 	// Statements returns a page of the rows of some employees in a period from an index on, and whether more may follow.
 	Statements(ctx context.Context, home, company, period string, employees []string, from int64) (rows []seal.Row, more bool, err error)
-	// SealedPeople returns, in order, the ids that are in the roster or have a day or a statement.
+	// SealedPeople returns, in order, the ids that are in the roster or have a day, a document or a statement.
 	SealedPeople(ctx context.Context, home, company, after string, limit int) ([]string, error)
 	Evidence(ctx context.Context, home, company string, employees []string, from, to attendance.Date) (*seal.Evidence, error)
 	// EvidenceOfPay is like Evidence, and also fills in Paid from the same snapshot.

@@ -33,7 +33,10 @@ const maxWebhooks = 5;
 const label = (name: string): string => t.maybe(name) ?? name;
 
 function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; onClose(): void }): VNode {
-  const [kinds, setKinds] = useState(old?.kinds ?? allKinds);
+  const { company } = useApp();
+  const isOffered = (kind: string): boolean => kind !== "pay" || Boolean(company.features?.includes("pay_lists"));
+  const [kinds, setKinds] = useState(old?.kinds ?? allKinds.filter(isOffered));
+  const offered = choices.filter(([name]) => isOffered(name));
   const [secret, setSecret] = useState<string>();
   const save = async (value: (name: string) => string): Promise<void> => {
     if (!kinds.length) throw new Message(t("no_kinds"));
@@ -68,7 +71,7 @@ function Editor({ old, all = [], onClose }: { old?: Webhook; all?: Webhook[]; on
           </Field>
           <fieldset class="choices">
             <legend>{t("kinds")}</legend>
-            {choices.map(([name, group]) => (
+            {offered.map(([name, group]) => (
               <label key={name} class="check">
                 <input type="checkbox" checked={isChosen(group)} onChange={() => toggle(group)} />
                 {label(name)}

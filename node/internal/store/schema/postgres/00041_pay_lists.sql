@@ -2,7 +2,7 @@
 -- through all documents of all people, to which every closed run adds.
 
 -- +goose Up
-CREATE INDEX IF NOT EXISTS employee_documents_lists ON employee_documents (crdb_region, company_id, name) WHERE name LIKE 'pay:%';
+CREATE INDEX IF NOT EXISTS employee_documents_lists ON employee_documents (crdb_region, company_id, name, employee_id) WHERE name LIKE 'pay:%';
 CREATE INDEX IF NOT EXISTS employee_documents_entries ON employee_documents (crdb_region, company_id, employee_id) WHERE name LIKE 'entry:%';
 CREATE INDEX IF NOT EXISTS employee_documents_bank ON employee_documents (crdb_region, company_id, employee_id) WHERE name LIKE 'bank:%';
 
