@@ -1,8 +1,6 @@
 package api
 
 import (
-	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -16,8 +14,8 @@ import (
 )
 
 func (a *API) addBalanceEntry(c *call) (reply, error) {
-	p := c.parameters("overdraw", "ask")
-	e := change.BalanceEntry{Employee: c.r.PathValue("employee"), Overdraw: p.flag("overdraw"), Ask: p.flag("ask")}
+	p := c.parameters("overdraw", "ask") // every caller is asked, but programs still send ask
+	e := change.BalanceEntry{Employee: c.r.PathValue("employee"), Overdraw: p.flag("overdraw")}
 	if p.err != nil {
 		return reply{}, p.err
 	}
@@ -33,14 +31,7 @@ func (a *API) addBalanceEntry(c *call) (reply, error) {
 			return reply{}, err
 		}
 	}
-	plan, err := a.apply(c, roster.Change{}, e)
-	if err != nil {
-		return reply{}, err
-	}
-	if unearned := plan.Unearned; unearned.IsSet() {
-		c.w.Header().Set("Punchclock-Warning", fmt.Sprintf("unearned; %s=%v", unearned.Unit(), unearned.Value()))
-	}
-	return reply{status: http.StatusNoContent}, nil
+	return a.answerApplied(c, roster.Change{}, e)
 }
 
 // settleFlexitime folds the days that an employee's flexitime balance still lacks, such as those without punches.

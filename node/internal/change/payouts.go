@@ -22,9 +22,6 @@ type BalanceEntry struct {
 	Entry    ledger.Entry
 	Remove   bool
 	Overdraw bool // allows a payout that exceeds the balance
-	// Ask says that the caller can repeat the payout with Overdraw. Leave that is not earned yet is then refused, and otherwise
-	// only reported in Plan.Unearned, because the API promises to store such a payout.
-	Ask bool
 }
 
 // NeedsBalance is the error with which Decide asks for Facts.Balance, to check a payout. The balance is not part of Needs,
@@ -146,12 +143,10 @@ func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (ye
 		return 0, refuse(punch.Conflict, "overdraw", "the payout exceeds the balance of %d by %v %s; name another year, %s",
 			year, short.Value(), short.Unit(), overdrawAdvice)
 	}
-	unearned := account.Unearned(&payout)
-	if unearned.IsSet() && c.Ask {
+	if unearned := account.Unearned(&payout); unearned.IsSet() {
 		return 0, refuse(punch.Conflict, "overdraw", "%v %s of the payout are not yet earned on %s; %s",
 			unearned.Value(), unearned.Unit(), payout.Date, overdrawAdvice)
 	}
-	d.plan.Unearned = unearned
 	return payout.Year, nil
 }
 

@@ -79,7 +79,6 @@ type Plan struct {
 	Outcomes   []roster.Outcome // one for each entry of a batch
 	Drafted    bool             // set by ImportedShifts if it stores drafts
 	Request    leave.Request    // set by a LeaveRequest or a LeaveDecision
-	Unearned   ledger.Quantity  // set by a BalanceEntry that pays out leave which is not earned yet
 	Correction correction.Entry // set by a Correction or a CorrectionDecision
 	Period     PeriodResult     // set by a Period
 	Rezoned    Rezoned          // set by a Rezone

@@ -177,7 +177,7 @@ func TestErasureLeavesTotalsAlone(t *testing.T) {
 func (l *leaver) interruptErasure() {
 	l.tb.Helper()
 	err := l.withCompanyLock(l.ctx, controlLane, l.company, func(ctx context.Context, v *companyView, lock sheetLock) error {
-		_, err := beginErasure(ctx, anOperator, v, lock, l.id, "request")
+		_, err := l.beginErasure(ctx, v, lock, &erasureRequest{by: anOperator, employee: l.id, reason: "request", confirmOwed: true})
 		return err
 	})
 	if err != nil {

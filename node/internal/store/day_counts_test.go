@@ -211,7 +211,7 @@ func TestCountsNoticeRemovalsAndMoves(t *testing.T) {
 			c.employ("idle-1", time.Time{}, time.Now().Add(-time.Minute))
 			c.fold("idle-1")
 			c.must(c.withCompanyLock(c.ctx, controlLane, c.id, func(ctx context.Context, v *companyView, lock sheetLock) error {
-				_, err := beginErasure(ctx, anOperator, v, lock, "idle-1", "asked for it")
+				_, err := c.beginErasure(ctx, v, lock, &erasureRequest{by: anOperator, employee: "idle-1", reason: "asked for it", confirmOwed: true})
 				return err
 			}))
 			c.employee(c.id, c.home, "idle-1", "Another", "")

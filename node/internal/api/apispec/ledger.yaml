@@ -12,8 +12,8 @@ paths:
 
         An opening balance replaces the one for the same kind and leave year, and may be dated in a closed period.
       parameters:
-        - {name: overdraw, in: query, description: Allows a payout that exceeds the balance., schema: {type: boolean}}
-        - {name: ask, in: query, description: "Also refuses a payout of leave that is not earned by its date, unless `overdraw` is set.", schema: {type: boolean}}
+        - {name: overdraw, in: query, description: "Allows a payout that exceeds the balance, or the leave that is earned by its date.", schema: {type: boolean}}
+        - {name: ask, in: query, description: "It has no effect, because a payout of leave that is not earned by its date always needs `overdraw`.", schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -22,10 +22,6 @@ paths:
       responses:
         "204":
           description: The entry is stored, or was stored before.
-          headers:
-            Punchclock-Warning:
-              description: "Such as `unearned; days=22`, if a new payout takes leave that is not earned by its date."
-              schema: {type: string}
         default: {$ref: "#/components/responses/Refused"}
   /v1/employees/{employee}/balance-entries/{id}:
     parameters:

@@ -42,7 +42,7 @@ func TestAPayoutFindsItsLeaveYear(t *testing.T) {
 	s.wantView(leaveLeft("lea", year-1), "-1")
 }
 
-func TestAPayoutOfUnearnedLeaveWarnsOrAsks(t *testing.T) {
+func TestAPayoutOfUnearnedLeaveNeedsConsent(t *testing.T) {
 	t.Parallel()
 	s := newFarShop(t)
 	year := s.Now.Year()
@@ -55,15 +55,14 @@ func TestAPayoutOfUnearnedLeaveWarnsOrAsks(t *testing.T) {
 	for _, c := range []struct {
 		employee, query string
 		days, status    int
-		warning         string
 	}{
-		{"ben", "?ask=1", 24, 409, ""},
-		{"ben", "?ask=1&overdraw=1", 24, 204, ""},
-		{"max", "", 24, 204, "unearned; days=22"},
-		{"mia", "?ask=1", 2, 204, ""},
+		{"ben", "?ask=1", 24, 409},
+		{"ben", "?ask=1&overdraw=1", 24, 204},
+		{"max", "", 24, 409},
+		{"mia", "", 2, 204},
 	} {
-		if got := pay(c.employee, c.query, c.days); got.status != c.status || got.header.Get("Punchclock-Warning") != c.warning {
-			t.Errorf("%+v: got %d %s with the warning %q", c, got.status, got.body, got.header.Get("Punchclock-Warning"))
+		if got := pay(c.employee, c.query, c.days); got.status != c.status {
+			t.Errorf("%+v: got %d %s", c, got.status, got.body)
 		}
 	}
 }

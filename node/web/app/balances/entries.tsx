@@ -96,9 +96,8 @@ function EntryDialog({ employee, kind, leaveYear, lines, day, type, onClose }: A
     const entry = { id, kind, type, date: value("date"), [unit]: Number(value(unit)), reason: value("reason") };
     const details = opening ? { carried: Number(value("carried")), expires: value("expires") || undefined } : { year: leaveYear?.year };
     const overdraw = Boolean(value("overdraw")) || undefined;
-    const ask = (type === "payout" && Boolean(kind)) || undefined;
     try {
-      await call("post", "/v1/employees/{employee}/balance-entries", { employee, overdraw, ask }, { ...entry, ...details });
+      await call("post", "/v1/employees/{employee}/balance-entries", { employee, overdraw }, { ...entry, ...details });
     } catch (error) {
       if (error instanceof Refusal && error.problem.field === "overdraw") setExceeds(true);
       throw error;
