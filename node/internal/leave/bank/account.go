@@ -187,7 +187,8 @@ func (a *Account) opensOn() attendance.Date {
 			first = min(first, e.Date)
 		}
 	}
-	for _, m := range a.adjustments {
+	// A stored day has such hours until its fold, which must see the time off in order to settle them.
+	for _, m := range slices.Concat(a.days, a.adjustments) {
 		if len(m.banked) > 0 {
 			first = min(first, m.date)
 		}
