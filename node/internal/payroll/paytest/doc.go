@@ -8,6 +8,9 @@
 //
 // The same companies also test the seals: ordinary life after a closing must raise no alarm, and an alteration must.
 //
+// Smaller companies with a bank test that every hour is paid once, whatever changes after a closing. They have a calculator of
+// their own, and a consumer of the feed that follows docs/integrating/payroll-consumer.md.
+//
 // Two more searches take the same seeds. One compares leave balances with a calculator that follows
 // docs/reference/leave-balances.md. The other writes a week of work as timecards in many layouts, and expects their import
 // to pay what the original punches pay. Both run mostly in memory, and there reduce a failure to the inputs that cause it.
