@@ -27,13 +27,16 @@ func (d *decision) checkKeepsBank(s *attendance.Settings, later []attendance.Set
 		"to stop banking, keep its months and leave out the kinds of day")
 }
 
-// checkRerating withholds other rules for past overtime until the deployment's version has risen, because nodes of the previous
-// release do not keep settled hours from being paid again.
+// checkRerating withholds other rules for past overtime until the company has the newest rules, because its folds do not
+// keep settled hours from being paid again before that.
 func (d *decision) checkRerating() error {
-	if from, changed := d.firstRerating(); !changed || from >= d.today || !bank.Exists(d.stored.versions()) {
+	if d.stored.Upgrades.NewestRulesFrom() <= attendance.MaxDate || !bank.Exists(d.stored.versions()) {
 		return nil
 	}
-	return d.stored.Deployed.Check(upgrade.PayLists)
+	if from, changed := d.firstRerating(); changed && from < d.today {
+		return upgrade.Previous.Check(upgrade.PayLists)
+	}
+	return nil
 }
 
 // firstRerating returns the first date from which the plan changes the bank or the tiers of the company, a site or a pattern.

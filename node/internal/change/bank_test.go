@@ -22,10 +22,10 @@ func bankingSettings(from attendance.Date, ratio float64) attendance.Settings {
 
 // rebuildByCommand imports a version of the settings into a company that has banked overtime for 100 days, and returns the
 // refusal, if there is one.
-func rebuildByCommand(s attendance.Settings, deployed upgrade.Version) error {
+func rebuildByCommand(s attendance.Settings, record upgrade.Record) error {
 	f := shop()
 	f.Settings[today-100] = bankingSettings(today-100, 1)
-	f.Deployed = deployed
+	f.Upgrades = record
 
 	request := &Request{By: operator.By, Today: today, Rebuild: true}
 	plan, err := Decide(request, f, Settings{s})
@@ -44,20 +44,20 @@ func wantConflictAt(t *testing.T, err error, field string) {
 }
 
 func TestPastOvertimeIsReratedOnlyOnceTheVersionHasRisen(t *testing.T) {
-	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Previous); punch.CodeOf(err) != punch.Upgrading {
+	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Record{}); punch.CodeOf(err) != punch.Upgrading {
 		t.Errorf("beside the previous release: got %v, want the code upgrading", err)
 	}
-	if err := rebuildByCommand(bankingSettings(today, 2), upgrade.Previous); err != nil {
+	if err := rebuildByCommand(bankingSettings(today, 2), upgrade.Record{}); err != nil {
 		t.Errorf("another ratio from today: %v", err)
 	}
-	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Newest); err != nil {
+	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.NewRecord()); err != nil {
 		t.Errorf("after the version has risen: %v", err)
 	}
 }
 
 func TestACommandCannotRemoveTheLastBank(t *testing.T) {
-	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0), upgrade.Newest), "pay.overtime_bank")
-	if err := rebuildByCommand(bankingSettings(today, 0), upgrade.Newest); err != nil {
+	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0), upgrade.NewRecord()), "pay.overtime_bank")
+	if err := rebuildByCommand(bankingSettings(today, 0), upgrade.NewRecord()); err != nil {
 		t.Errorf("a later version without a bank: %v", err)
 	}
 }

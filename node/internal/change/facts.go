@@ -108,7 +108,6 @@ type Facts struct {
 
 	// The company and its rules.
 
-	Deployed   upgrade.Version
 	Defaults   attendance.Settings // apply while the company has stored no Settings
 	Upgrades   upgrade.Record      // loaded with the settings
 	Profile    settings.Profile

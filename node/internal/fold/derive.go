@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
@@ -29,7 +30,7 @@ const (
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
-	s.banks = s.hasBankedDay()
+	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && s.hasBankedDay()
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)

@@ -49,7 +49,7 @@ type Sheet struct {
 	Adjusted map[DayKey]string
 	Periods  []payperiod.Period
 	rules    *attendance.Rules // compiled, during a fold
-	banks    bool              // see hasBankedDay
+	banks    bool              // the fold must note its changes for the bank, which the previous release cannot
 	purpose
 }
 

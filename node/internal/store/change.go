@@ -76,7 +76,6 @@ func (db *DB) permitChange(ctx context.Context, r *change.Request, c change.Chan
 // loads them and tries again. The caller must hold the company's lock.
 func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, needs *change.Needs, c change.Change) (*change.Plan, error) {
 	l := factLoader{db: db, v: v, Facts: change.NewFacts()}
-	l.Deployed = v.deployed
 	if err := l.load(ctx, needs); err != nil {
 		return nil, err
 	}

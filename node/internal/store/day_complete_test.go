@@ -45,6 +45,7 @@ func TestACompleteResponseEqualsARebuild(t *testing.T) {
 				s.longOnCockroach("it runs many transactions")
 				s = mustOwnDatabase(t, s) // a restore concerns all companies
 				operator := s.mustOpenForBackground(MigratorRole)
+				s.must(operator.CheckSchema(s.ctx)) // as every command does, which tells it the deployment's version
 				api := newTripsAPI(s)
 				for seed := first; seed < min(first+seedsOfOneStore, end); seed++ {
 					w := newWeek(api, seed)

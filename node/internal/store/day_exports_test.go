@@ -127,10 +127,10 @@ func TestTheNextDatesPayAdjustments(t *testing.T) {
 			}
 		}
 		atHome := func(_ context.Context, _ string, read func(string) error) error { return read(home) }
-		const rest = ",0,0,0,0,0,0,0,,1,600,0,0,0,,,,,,,0,0\r\n"
+		const rest = ",0,0,0,0,0,0,0,,1,600,0,0,0,,,,,,,0,0,0,regular_hours="
 		for from, want := range map[attendance.Date]string{
 			date: "rows=0,", date + 14: "rows=0,",
-			date + 7: "anna,0,0,0,,600,600" + rest + "ben,2,0,0,,7800,7800" + rest + "cleo,0,0,0,,600,600" + rest,
+			date + 7: "anna,0,0,0,,600,600" + rest + "600\r\nben,2,0,0,,7800,7800" + rest + "7800\r\ncleo,0,0,0,,600,600" + rest + "600\r\n",
 		} {
 			q := feed.ExportQuery{Company: company, What: "totals", Format: "csv", From: from, To: from + 6}
 			var out bytes.Buffer

@@ -24,9 +24,8 @@ import (
 // settleWithdrawn records the settled hours of the days that lose banked overtime. It must run under the company's lock, before
 // those days are written.
 func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[string]bank.Changes) error {
-	if v.deployed = db.Deployed(); len(changes) == 0 || !v.deployed.Allows(upgrade.PayLists) {
-		return nil
-	}
+	// Only a company with the newest rules has changes. That proves that the version has risen, even if this node has yet to read it.
+	v.deployed = upgrade.Newest
 	return db.settleAccounts(ctx, v, changes, (*bank.Account).Settle)
 }
 

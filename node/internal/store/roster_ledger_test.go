@@ -52,12 +52,12 @@ func TestLedgersSurviveRetention(t *testing.T) {
 			today := attendance.DateOf(keptFrom.Time().AddDate(4, 0, 0))
 			must(nil, s.carryBalances(s.ctx, company, today))
 			want("after an interrupted retention")
-			const subtotals = `SELECT count(*) FROM employee_documents AS t WHERE company_id = $1 AND ` + isSubtotal
+			const subtotals = `SELECT count(*) FROM employee_documents AS t WHERE company_id = $1 AND (` + isSubtotal + ` OR ` + isPayList + `)`
 			cached := s.count(subtotals, company)
 			r, err := s.ApplyRetention(s.ctx, anOperator, company, today, false)
 			must(r, err)
 			if expired := cached - s.count(subtotals, company); r.Removed["employee_documents"] != 1+expired {
-				t.Errorf("removed %v, want one entry and %d subtotals", r.Removed, expired)
+				t.Errorf("removed %v, want one entry and %d subtotals or lists", r.Removed, expired)
 			}
 			want("after retention")
 		}
