@@ -143,7 +143,8 @@ func (o *overForty) excessPaidBy(date attendance.Date, credits []credit) (excess
 		if latest != old {
 			weeks.add(latest, days[d]-beyond)
 		}
-		if inCutWeek := cutWeeks.add(o.cutWeekOf(d), days[d]); o.rules.VersionOn(d) < 6 {
+		inCutWeek := cutWeeks.add(o.cutWeekOf(d), days[d])
+		if o.rules.VersionOn(d) < 6 {
 			beyond = inCutWeek
 		}
 		excess += beyond

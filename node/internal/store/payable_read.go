@@ -99,7 +99,8 @@ func (db *DB) queueRecorded(v *companyView, q RunQuery) *payable.Run {
 		switch {
 		case strings.HasPrefix(name, payPrefix):
 			var record payable.Record
-			if err = decodeRule(document, "employee_documents", v.company, &record); record.To == q.To {
+			err = decodeRule(document, "employee_documents", v.company, &record)
+			if record.To == q.To {
 				own.Frozen = &record
 			}
 		case strings.HasPrefix(name, entryPrefix):
@@ -136,7 +137,8 @@ func addOpenDates(run *payable.Run, q RunQuery, periods []payperiod.Period, acco
 		for _, a := range list {
 			page.After = a.Employee
 			open := bank.Paid{Payouts: a.Statement(page.From, page.To).Payouts, Offsets: a.Offsets(page.From, q.To)}
-			if open.Keep(func(date attendance.Date) bool { return !isClosed(periods, date) }); open.IsEmpty() {
+			open.Keep(func(date attendance.Date) bool { return !isClosed(periods, date) })
+			if open.IsEmpty() {
 				continue
 			}
 			own := run.People[a.Employee]

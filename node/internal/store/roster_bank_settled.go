@@ -46,7 +46,8 @@ func (db *DB) settleAdjusted(ctx context.Context, v *companyView, from attendanc
 			changes[a.Employee] = make(bank.Changes)
 		}
 		c, found := changes[a.Employee][a.WorkDate]
-		if c.After = summary.OfDay(&a.Day); !found {
+		c.After = summary.OfDay(&a.Day)
+		if !found {
 			c.Before = c.After.PayBeyond(new(timesheet.OfAdjustment(&a)))
 		}
 		changes[a.Employee][a.WorkDate] = c

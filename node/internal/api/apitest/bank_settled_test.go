@@ -172,3 +172,21 @@ func TestAPreviewShowsWhatTheBankWouldPay(t *testing.T) {
 		}
 	}
 }
+
+func TestSettledHoursFollowAWeeklyRuleThatBecomesADailyOne(t *testing.T) {
+	t.Parallel()
+	const daily = `"overtime_tiers":[{"basis":"day","after_minutes":240,"multiplier":2}],`
+	s := newFarShop(t)
+	s.given(s.payRules(-70, `"overtime_tiers":[{"basis":"week","after_minutes":480,"multiplier":2}],`+banksHourForHour))
+	tuesday := -56 - int(s.Now.Weekday()-time.Tuesday)
+	s.enterWork("ben", tuesday, 6)
+	s.enterWork("ben", tuesday+2, 6)
+	s.closeDays("work", -65, -41, true)
+	s.closeDays("expiry", -40, -11, true)
+	s.wantOvertime("ben", -40, -11, "2=4.00")
+	for _, bank := range []string{banksHourForHour, banksNothing} {
+		s.given(s.payRules(-70, daily+bank))
+		s.wantOvertime("ben", -10, 0, "")
+		s.wantBank("under a daily rule with "+bank, 0)
+	}
+}

@@ -120,7 +120,8 @@ func (c *comparison) compareBankPay(employee string, was, is *payable.Beside) bo
 			}
 			return sum
 		}
-		if before, after := offsetsOf(was), offsetsOf(is); !after.SamePay(&before) {
+		before := offsetsOf(was)
+		if after := offsetsOf(is); !after.SamePay(&before) {
 			changeOf(changes, employee).pay().is.Add(after.PayBeyond(&before))
 		}
 	}
