@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/feed"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/store"
@@ -42,15 +43,23 @@ type wireCoverage struct {
 	OpenDays int  `json:"open_days"`
 }
 
+// reportReads says how much a report needs of its people.
+type reportReads int
+
+const (
+	onlyPeople reportReads = iota // for a report of plans
+	theirDays                     // with the payouts of banked overtime
+	theirLists
+)
+
 // reportReader reads everyone's days for a report.
 type reportReader struct {
 	query *timesheet.GridQuery
 	look  board.Look
 	run   payroll.Export
 	// sums says that the stored figures may stand in for the days that have them.
-	sums bool
-	// withDays is false for a report of plans, which only lists the people.
-	withDays bool
+	sums  bool
+	reads reportReads
 	// anySize lifts the limits on people, for a route that has the deadline of an export.
 	anySize bool
 
@@ -62,10 +71,7 @@ type reportReader struct {
 
 func (a *API) attendanceReport(c *call) (reply, error) {
 	p := c.parameters("from", "to", "team", "employee", "fresh")
-	r, err := a.beginReport(c, p, true)
-	if err == nil && bank.Exists(r.company.Settings) { // the report shows no other payouts
-		err = r.readPay(c)
-	}
+	r, err := a.beginReport(c, p, theirDays)
 	if err != nil {
 		return reply{}, err
 	}
@@ -88,10 +94,7 @@ func (a *API) attendanceReport(c *call) (reply, error) {
 
 func (a *API) payTotals(c *call) (reply, error) {
 	p := c.parameters("from", "to", "teams", "sites", "except", "fresh")
-	r, err := a.beginReport(c, p, true)
-	if err == nil {
-		err = r.readPay(c)
-	}
+	r, err := a.beginReport(c, p, theirLists)
 	if err != nil {
 		return reply{}, err
 	}
@@ -115,8 +118,8 @@ func (a *API) payTotals(c *call) (reply, error) {
 
 // beginReport lists the people of a report and brings their days up to date. It reads completeness before any day, so that
 // the report is at least as complete as it says.
-func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader, error) {
-	r := &reportReader{query: c.gridQuery(p), look: a.freshness(p), withDays: withDays, anySize: c.limits.costly == exportQuota}
+func (a *API) beginReport(c *call, p *parameters, reads reportReads) (*reportReader, error) {
+	r := &reportReader{query: c.gridQuery(p), look: a.freshness(p), reads: reads, anySize: c.limits.costly == exportQuota}
 	group := p.payGroup()
 	var dates exportQuery
 	p.fail(dates.parseDates(p.values))
@@ -127,17 +130,18 @@ func (a *API) beginReport(c *call, p *parameters, withDays bool) (*reportReader,
 	r.query.To = dates.To
 	r.run = payroll.Export{From: dates.From, To: dates.To, Group: group}
 	err := a.deps.Homes.AtHome(c.ctx, r.query.Company, func(home string) error { return r.prepare(c, home) })
+	if err == nil && reads != onlyPeople && bank.Exists(r.company.Settings) {
+		r.run.Pay, err = a.payRun(c, &r.company, r.runQuery())
+	}
 	return r, err
 }
 
-// readPay reads what the report's dates pay beside their days.
-func (r *reportReader) readPay(c *call) (err error) {
+func (r *reportReader) runQuery() store.RunQuery {
 	q := store.RunQuery{Among: r.query.Among, From: r.query.From, To: r.query.To}
 	if r.query.Employee != "" {
 		q.Only = []string{r.query.Employee}
 	}
-	r.run.Pay, err = c.api.payRun(c, &r.company, q)
-	return err
+	return q
 }
 
 // leavers returns the people who are paid after their last day, and so are not among the report's people.
@@ -178,7 +182,7 @@ func (r *reportReader) prepare(c *call, home string) (err error) {
 	if r.run.Periods, err = a.store.PeriodsSince(c.ctx, region.Name(home), q.Company, q.From); err != nil {
 		return err
 	}
-	if !r.withDays {
+	if r.reads == onlyPeople {
 		return r.list(c, home)
 	}
 	// A team comes from the roster. The whole company is settled before it is listed, because somebody whose punches have
@@ -203,9 +207,17 @@ func (r *reportReader) list(c *call, home string) (err error) {
 		most = math.MaxInt32 // the limit on a company's employees bounds the list
 	}
 	r.query.Limit = most + 1
-	if r.people, err = c.api.store.GridEntries(c.ctx, home, r.query, r.look); err != nil {
+	// What a bank pays must be read after the settlement. Nothing else beside the days depends on one.
+	pay := new(payable.Run)
+	if r.reads == theirLists && !bank.Exists(r.company.Settings) {
+		r.people, pay, err = c.api.store.GridEntriesAndRun(c.ctx, home, r.query, r.look, r.runQuery())
+	} else {
+		r.people, err = c.api.store.GridEntries(c.ctx, home, r.query, r.look)
+	}
+	if err != nil {
 		return err
 	}
+	r.run.Pay = *pay
 	if len(r.people) > most {
 		return punch.Errorf(punch.TooLarge, "a report of %d dates covers at most %d people; the workbook of /v1/payroll/export has everyone", r.dates(), most)
 	}
@@ -280,7 +292,7 @@ func (r *reportReader) readPages(c *call, pages [][]timesheet.GridPosition) ([]t
 }
 
 func (r *reportReader) readPage(ctx context.Context, a *API, listed []timesheet.GridPosition) (people []timesheet.SummedPerson, err error) {
-	if !r.withDays {
+	if r.reads == onlyPeople {
 		for _, e := range listed {
 			people = append(people, timesheet.SummedPerson{Employee: e.Employee, Name: e.Name, Team: e.Team, Site: e.Site})
 		}

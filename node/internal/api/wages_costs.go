@@ -50,13 +50,12 @@ func (a *API) costReport(c *call) (reply, error) {
 		c.action = rights.SeeDrafts
 		p.fail(c.by().Check(c.action))
 	}
-	if r.reportReader, err = a.beginReport(c, p, r.Actual); err != nil {
-		return reply{}, err
-	}
+	reads := onlyPeople
 	if r.Actual {
-		if err := r.readPay(c); err != nil {
-			return reply{}, err
-		}
+		reads = theirLists
+	}
+	if r.reportReader, err = a.beginReport(c, p, reads); err != nil {
+		return reply{}, err
 	}
 	large := len(r.people) > r.mostPeople()
 	if large {

@@ -21,12 +21,22 @@ const hasException = `(status = 'absent' OR (strpos(document, '"marks":[') > 0 A
     AND strpos(document, '"marks":["worked_on_holiday"]') = 0 AND strpos(document, '"marks":["corrected","worked_on_holiday"]') = 0))`
 
 // GridEntries lists a page of a timesheet's people, those with exceptions first.
-func (db *DB) GridEntries(ctx context.Context, home string, q *timesheet.GridQuery, look board.Look) (list []timesheet.GridPosition, err error) {
+func (db *DB) GridEntries(ctx context.Context, home string, q *timesheet.GridQuery, look board.Look) ([]timesheet.GridPosition, error) {
+	return db.gridEntriesAnd(ctx, home, q, look, func(*companyView) {})
+}
+
+// gridEntriesAnd is GridEntries, and lets more queue further reads in its first round trip.
+func (db *DB) gridEntriesAnd(
+	ctx context.Context, home string, q *timesheet.GridQuery, look board.Look, more func(*companyView),
+) (list []timesheet.GridPosition, err error) {
 	var periods laterPeriods
 	read := func(lastRank int) (time.Duration, error) {
 		return db.lookByName(ctx, home, q.Company, look, true, func(ctx context.Context, v *companyView, by nameOrder) (err error) {
 			// The caller settles the listed people next, and then finds the periods in the request's memo.
 			v.queueLaterPeriods(q.From, &periods)
+			if lastRank != timesheet.RankOther {
+				more(v)
+			}
 			list, err = v.last().gridEntries(ctx, q, lastRank, by)
 			return err
 		})

@@ -21,6 +21,7 @@ const frozenAtOnce = 8000
 // before the plan is written, so no fold and no change can come between the lists and the closing.
 func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) error {
 	p := &plan.Period.Period
+	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
 	var begun deletion
 	v.queueDeletion(&begun)
 	run, err := db.lockedRun(ctx, v, RunQuery{Company: v.company, From: p.From, To: p.To})

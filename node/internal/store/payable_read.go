@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/payable"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // A person's frozen list is among her documents, named by the first date of its run.
@@ -50,19 +51,25 @@ func (db *DB) Run(ctx context.Context, home string, q RunQuery) (run *payable.Ru
 	return run, addOpenDates(run, q, periods, func(page bank.Query) ([]*bank.Account, error) { return db.BankAccounts(ctx, home, page) })
 }
 
+// GridEntriesAndRun is GridEntries and Run in one round trip, for a company without a bank.
+func (db *DB) GridEntriesAndRun(
+	ctx context.Context, home string, q *timesheet.GridQuery, look board.Look, paid RunQuery,
+) (list []timesheet.GridPosition, run *payable.Run, err error) {
+	list, err = db.gridEntriesAnd(ctx, home, q, look, func(v *companyView) { run = db.queueRecorded(v, paid) })
+	return list, run, err
+}
+
 // lockedRun is Run for a transaction that holds the company's lock. It sets q.Today unless that is set already.
 func (db *DB) lockedRun(ctx context.Context, v *companyView, q RunQuery) (*payable.Run, error) {
+	var periods []payperiod.Period
+	run := db.queueRecorded(v, q)
+	v.queuePeriods(&periods)
 	today, err := v.bankingToday(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if today == 0 || q.Today == 0 {
 		q.Today = today
-	}
-	run := db.queueRecorded(v, q)
-	periods, err := readPeriods(ctx, v)
-	if err != nil {
-		return nil, err
 	}
 	return run, addOpenDates(run, q, periods, func(page bank.Query) ([]*bank.Account, error) {
 		r, err := db.readBanks(ctx, v, page)

@@ -11,7 +11,7 @@ var overBudget = map[string]string{
 	"GET /v1/payroll/export":   "it settles everyone, writes an audit entry and streams pages",
 	"GET /v1/costs":            "it reads what a report reads, and then the options, and the plans with the rates",
 	"GET /v1/company/export":   "it writes an audit entry and streams the pages of every table",
-	"PUT /v1/periods/{period}": "a closing folds every day again before its own transaction",
+	"PUT /v1/periods/{period}": "a closing folds every day again, and its own transaction reads them to freeze the lists",
 
 	"GET /v1/inspection":                     "it finds the link and writes to its log",
 	"GET /v1/inspection/days":                "the same, and it reads what a fold reads",

@@ -131,7 +131,7 @@ var Life = []Step{
 	{5, "lead", "GET /v1/pay-runs/sign-offs?date={-10}", ""},
 	{9, "lead", "POST /v1/pay-runs/sign-offs?date={-10}", `{"employees":[{"employee":"anna","version":"{hours}"}]}`},
 	{7, "lead", "POST /v1/pay-runs/sign-offs/withdraw?date={-10}", `{"employees":["anna"]}`},
-	{15, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
+	{16, "owner", "PUT /v1/periods/first", `{"from":"{-16}","to":"{-10}","closed":true,"accept_incomplete":true}`},
 	{1, "owner", "GET /v1/periods/first/seal", ""},
 	{6, "owner", "GET /v1/periods/first/statements", ""},
 	{1, "anna", "GET /v1/me/statements", ""},

@@ -82,7 +82,7 @@ var textSamples = []struct {
 	{line: "POST /v1/waiting-time/decisions", body: `{"id":"$new","decision":"declined","reason":"Nobody asked",
 		"days":[{"employee":"ana","date":"<-2>","version":"v1"}]}`},
 	{line: "POST /v1/pay-runs/misplaced-punches", body: `{"source":"door","decision":"move","reason":"New law"}`},
-	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","file_name":"hours of the month.csv","separator":";","decimal_mark":",",
+	{line: "PUT /v1/payroll/layouts/mine", body: `{"name":"Mine","file_name":"hours of the month.csv","excludes":["absence_hours:jury"],"separator":";","decimal_mark":",",
 		"columns":[{"field":"pay_code","label":"Code"},{"field":"quantity","label":"Hours"}],"pay_codes":[{"field":"absence_hours:compassionate leave","label":"100"}]}`},
 	{line: "POST /v1/inspections", body: `{"label":"Case 12","from":"<-9>","to":"<-1>","days":7,"sites":["soho"]}`},
 	{line: "PUT /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
