@@ -132,7 +132,7 @@ func (g *generator) overtimeRequests() {
 		from := g.instant("request")
 		g.w.correct(attendance.Correction{
 			Op: attendance.OpNote, Source: attendance.RequestedTimeOff, WorkDate: attendance.DateOf(from),
-			From: from, Until: from.Add(time.Hour * pick[time.Duration](g, "hours", 2, 8, 25)),
+			From: from, Until: from.Add(pick(g, "hours", 2*time.Hour, 8*time.Hour, 25*time.Hour)),
 		})
 	}
 }

@@ -22,7 +22,7 @@ func (db *DB) settleLast(ctx context.Context, company, employee string) (unused 
 	today := dateOf(time.Now())
 	err = db.withHome(ctx, company, func(home region.Name) error {
 		var last time.Time
-		if err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error {
+		if err := db.readCurrent(ctx, company, func(_ context.Context, v *companyView) error {
 			forEach(v.queue(`SELECT e.active_to FROM employees AS e WHERE HERE(e) AND e.employee_id = $4 AND e.active_to IS NOT NULL`, employee),
 				[]any{&last}, func() error { return nil })
 			return nil

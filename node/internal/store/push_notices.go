@@ -51,10 +51,9 @@ WHERE h.crdb_region = $1::text::crdb_internal_region AND h.moving_from IS NULL`
 	remindableDaysSQL = `SELECT d.employee_id, d.work_date, d.document FROM days AS d WHERE HERE(d) AND d.work_date = ANY ($4::date[])
 		AND d.fold_again_at IS NOT NULL AND ($5 OR d.employee_id = ANY ($6::text[]))
 		AND (d.status NOT IN ('off', 'leave', 'holiday', 'not_employed') OR ` + mayHaveOvertime + `)`
-	// mayHaveOvertime finds the days without a shift that can have approved overtime, which a stored day does not show to SQL. The
-	// limit keeps it a lookup by key.
-	mayHaveOvertime = `(SELECT c.op FROM corrections AS c WHERE HERE(c) AND c.employee_id = d.employee_id
-		AND c.work_date = ANY ($4::date[]) AND c.op = 'note' LIMIT 1) IS NOT NULL`
+	// mayHaveOvertime finds the days without a shift that can have approved overtime, which a stored day does not show to SQL.
+	mayHaveOvertime = `d.employee_id IN (SELECT c.employee_id FROM corrections AS c WHERE HERE(c)
+		AND c.work_date = ANY ($4::date[]) AND c.op = 'note' AND ` + acrossEmployees + `)`
 )
 
 // WatchedCompanies implements notify.InstantStore.

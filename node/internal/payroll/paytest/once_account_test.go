@@ -140,7 +140,7 @@ func (w *worker) depositsOn(d date) (list []*deposit) {
 		list = append(list, &deposit{worked: d, terms: t, left: hours * t.ratio})
 	}
 	if w.manual[d] > 0 {
-		list = append(list, &deposit{worked: d, terms: terms{multiplier: manualMultiplier, ratio: 1, expires: d + manualDays}, left: w.manual[d]})
+		list = append(list, &deposit{worked: d, multiplier: manualMultiplier, ratio: 1, expires: d + manualDays, left: w.manual[d]})
 	}
 	slices.SortFunc(list, func(x, y *deposit) int {
 		return cmp.Or(cmp.Compare(x.expires, y.expires), cmp.Compare(x.multiplier, y.multiplier), cmp.Compare(x.ratio, y.ratio), x.compare(y.terms))

@@ -80,7 +80,7 @@ func (b *books) enter(kind roster.Kind, entry object) {
 // command does what `punchclock company settings` and the commands for imports do with --rebuild.
 func (b *books) command(kind roster.Kind, file []byte) {
 	ctx := b.t.Context()
-	request := change.Request{Change: roster.Change{Company: b.shop.Company, Rebuild: true}, By: access.Operator("test")}
+	request := change.Request{Company: b.shop.Company, Rebuild: true, By: access.Operator("test")}
 	in, err := rosterfile.Begin(ctx, b.shop.Env.Store, request, time.Now())
 	must(b.t, err)
 	var result rosterfile.Result
