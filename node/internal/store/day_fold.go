@@ -91,6 +91,9 @@ func (db *DB) Fold(
 		}
 		outcomes := do(sheets)
 		for i := range outcomes {
+			if len(outcomes[i].Changes) == 0 {
+				continue
+			}
 			if err := db.settleWithdrawn(ctx, homeView(tx, home, outcomes[i].Company), outcomes[i].Changes); err != nil {
 				return err
 			}
