@@ -285,7 +285,7 @@ var (
 
 	// varyingMember matches the JSON members whose values differ from run to run. The cafe's time zone depends on the hour,
 	// and its hours and the board's counts depend on the weekday.
-	varyingMember = regexp.MustCompile(`^(id|trace_id|seq|next|revision|zone|utc_offset|\w+_seconds|working|expected|off)$`)
+	varyingMember = regexp.MustCompile(`^(id|trace_id|seq|next|revision|zone|utc_offset|(\w+_)?seconds|working|expected|off)$`)
 )
 
 func maskVarying(text string) string {
