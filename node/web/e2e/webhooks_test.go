@@ -58,7 +58,7 @@ func TestAnOwnerAddsTestsAndRemovesAWebhook(t *testing.T) {
 	p.hit("Pay periods")
 	p.hit("Save")
 	p.sees(address + "/new")
-	p.sees("Changes after closing · Erased people")
+	p.sees("Changes after closing · What a closed run pays · Erased people")
 
 	js[bool](p, `window.confirm = () => true, true`)
 	p.hit("Remove payroll")
