@@ -67,7 +67,7 @@ type rebuildCommand struct {
 // rebuildTimeout stops a rebuild or a check that was left running and forgotten. A year of 100,000 employees takes some hours.
 const rebuildTimeout = 24 * time.Hour
 
-// rebuildChunk returns how many employees one transaction folds: from 512 for a single date down to 32 for four weeks or
+// rebuildChunk returns the most employees that one transaction folds: from 512 for a single date down to 32 for four weeks or
 // more. Short ranges get larger chunks because a transaction's own statements cost CockroachDB as much as folding 50
 // days. The company's punches never wait for a fold, but its corrections do.
 func rebuildChunk(from, to attendance.Date) int { return min(512, max(32, 32*28/int(to-from+1))) }

@@ -2,8 +2,10 @@ package api
 
 import (
 	"net/http"
+	"time"
 
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/region"
 )
@@ -17,7 +19,16 @@ func (a *API) apply(c *call, how roster.Change, what change.Change) (*change.Pla
 // changeRequest returns the request for a change to the caller's company.
 func (c *call) changeRequest(how roster.Change) change.Request {
 	how.Company = c.caller.Company
-	return change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch(), Observe: c.observe, StatesAsked: c.statesAsked}
+	return change.Request{Change: how, By: c.by(), IfMatch: c.ifMatch(), Observe: c.observe, Settle: c.settleBriefly, StatesAsked: c.statesAsked}
+}
+
+// settleBriefly waits for a settlement for half of the call's remaining time, which leaves the rest for the change and its response.
+func (c *call) settleBriefly(days fold.Settlement) {
+	patience := settlePatience
+	if deadline, limited := c.ctx.Deadline(); limited {
+		patience = min(patience, time.Until(deadline)/2)
+	}
+	c.api.deps.Settle(c.ctx, days, patience)
 }
 
 // answerApplied is apply for a route that responds with 204.

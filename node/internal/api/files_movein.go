@@ -37,7 +37,7 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	}
 
 	return a.withImportBody(c, func() (reply, error) {
-		request := change.Request{Change: how, By: c.by(), Observe: c.observe, StatesAsked: c.statesAsked}
+		request := change.Request{Change: how, By: c.by(), Observe: c.observe, Settle: c.settleBriefly, StatesAsked: c.statesAsked}
 		if in.Roster, err = rosterfile.Begin(c.ctx, a.store, request, c.at); err != nil {
 			return reply{}, changeError(err)
 		}

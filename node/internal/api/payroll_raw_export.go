@@ -117,6 +117,9 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 		days := fold.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
 		covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience, payouts: pays && bank.Exists(co.Settings)})
 		complete.Unchecked = payroll.Unchecked(covered.Settled)
+		if pays && bank.IsUnsettled(co.Settings, co.Upgrades) {
+			return a.store.CheckPaidOnce(c.ctx, home, q.Company, q.From, q.To)
+		}
 		return nil
 	})
 	if err != nil {

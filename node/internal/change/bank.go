@@ -27,44 +27,78 @@ func (d *decision) checkKeepsBank(s *attendance.Settings, later []attendance.Set
 		"to stop banking, keep its months and leave out the kinds of day")
 }
 
+// EntersBank returns the employee for whom a change makes an entry in the bank, if it does.
+func EntersBank(c Change) []string {
+	if e, isEntry := c.(BalanceEntry); isEntry && e.Entry.Kind == attendance.BankedOvertime {
+		return []string{e.Employee}
+	}
+	return nil
+}
+
+// TakeBankedHours returns, in order, the people for whom the plan books time off for overtime.
+func (p *Plan) TakeBankedHours() (employees []string) {
+	for _, c := range p.Absences {
+		if c.New != nil && c.New.Kind == attendance.BankedOvertime {
+			employees = append(employees, c.Key.Employee)
+		}
+	}
+	slices.Sort(employees)
+	return slices.Compact(employees)
+}
+
+func (d *decision) isUnsettled() bool {
+	return bank.IsUnsettled(d.stored.versions(), d.stored.Upgrades.Rules)
+}
+
 // checkRerating withholds other rules for past overtime until the company has the newest rules, because its folds do not
 // keep settled hours from being paid again before that.
 func (d *decision) checkRerating() error {
-	if d.stored.Upgrades.NewestRulesFrom() <= attendance.MaxDate || !bank.Exists(d.stored.versions()) {
-		return nil
-	}
-	if from, changed := d.firstRerating(); changed && from < d.today {
+	if d.isUnsettled() && d.plan.Upgrades == nil && d.firstRerating() < d.today {
 		return upgrade.Previous.Check(upgrade.PayLists)
 	}
 	return nil
 }
 
-// firstRerating returns the first date from which the plan changes the bank or the tiers of the company, a site or a pattern.
-func (d *decision) firstRerating() (from attendance.Date, changed bool) {
-	from = attendance.MaxDate
+// firstRerating returns the first date from which the plan changes the bank, the tiers or the work dates of the company, a site or a
+// pattern, a holiday, or somebody's site.
+func (d *decision) firstRerating() attendance.Date {
+	from := attendance.MaxDate
 	for _, c := range d.plan.Settings {
 		if c.New != nil && !sameOvertime(d.stored.settingsOn(c.Key), c.New) {
 			from = min(from, c.Key)
+		}
+	}
+	for _, c := range d.plan.Holidays {
+		from = min(from, c.Key.Date)
+	}
+	for _, c := range d.plan.People {
+		if c.Old == nil || c.New == nil {
+			continue
+		}
+		for _, p := range slices.Concat(c.Old.Postings, c.New.Postings) {
+			if attendance.PostingOn(c.Old.Postings, p.From).Site != attendance.PostingOn(c.New.Postings, p.From).Site {
+				from = min(from, p.From)
+			}
 		}
 	}
 	before := inEffect(d.stored.Schedules)
 	for _, c := range d.plan.Schedules {
 		earlier := before(c.Key)
 		old := cmp.Or(c.Old, earlier)
-		if old != nil && c.New != nil && !slices.Equal(old.OvertimeTiers, c.New.OvertimeTiers) {
+		if old != nil && c.New != nil && (!slices.Equal(old.OvertimeTiers, c.New.OvertimeTiers) || !same(old.DayBoundary, c.New.DayBoundary)) {
 			from = min(from, c.Key.Date)
 		}
 	}
-	return from, from < attendance.MaxDate
+	return from
 }
 
-// sameOvertime reports whether two versions of the settings pay and bank overtime alike at all sites of the older one.
+// sameOvertime reports whether two versions of the settings date, pay and bank overtime alike at all sites of the older one.
 func sameOvertime(old, next *attendance.Settings) bool {
 	sites := []attendance.Site{{}}
 	if old.Workplace != nil {
 		sites = append(sites, old.Workplace.Sites...)
 	}
-	return !slices.ContainsFunc(sites, func(site attendance.Site) bool {
+	return old.WorkDate == next.WorkDate && old.DayBoundary == next.DayBoundary && !slices.ContainsFunc(sites, func(site attendance.Site) bool {
 		was := cmp.Or(old.At(site.ID).Pay, new(attendance.PayRules))
 		is := cmp.Or(next.At(site.ID).Pay, new(attendance.PayRules))
 		return !same(was.OvertimeBank, is.OvertimeBank) || !slices.Equal(was.OvertimeTiers, is.OvertimeTiers)

@@ -62,6 +62,8 @@ type Request struct {
 	Home region.Name
 	// Observe, unless it is nil, gets the plan of a dry run. An import makes many changes, and its preview needs them all.
 	Observe func(*Plan)
+	// Settle brings days up to date in a node, where that must give way to punches. If it is nil, the store folds them at once.
+	Settle func(fold.Settlement)
 	// StatesAsked says that a route has already asked the table of states whether the company may make this change, which
 	// spares the store a statement. Every other caller must leave it false, so that the store asks.
 	StatesAsked bool

@@ -4,12 +4,10 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/zone"
@@ -30,7 +28,7 @@ const (
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
-	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && s.hasBankedDay()
+	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && bank.Exists(s.RuleSet.Settings)
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)
@@ -118,21 +116,6 @@ func (s *Sheet) place(out *Outcome, row *Row, day *attendance.Day, now time.Time
 	}
 }
 
-// hasBankedDay reports whether a stored day or adjustment of the sheet may bank overtime.
-func (s *Sheet) hasBankedDay() bool {
-	for _, stored := range s.Days {
-		if strings.Contains(stored.Document, bank.Marker) {
-			return true
-		}
-	}
-	for _, document := range s.Adjusted {
-		if strings.Contains(document, bank.Marker) {
-			return true
-		}
-	}
-	return false
-}
-
 func (o *Outcome) noteChange(key DayKey, before, after *attendance.Day) {
 	if o.Changes == nil {
 		o.Changes = make(map[string]bank.Changes)
@@ -140,7 +123,7 @@ func (o *Outcome) noteChange(key DayKey, before, after *attendance.Day) {
 	if o.Changes[key.Employee] == nil {
 		o.Changes[key.Employee] = make(bank.Changes)
 	}
-	o.Changes[key.Employee][key.Date] = bank.Change{Before: summary.OfDay(before), After: summary.OfDay(after)}
+	o.Changes[key.Employee][key.Date] = bank.ChangeOf(before, after)
 }
 
 func (o *Outcome) touch(key DayKey, t Touched) {

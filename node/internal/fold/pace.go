@@ -3,7 +3,6 @@ package fold
 import (
 	"context"
 	"iter"
-	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/overload"
@@ -63,13 +62,11 @@ func (s *sweeper) rest(ctx context.Context) {
 // paced splits touches into small transactions, and rests after each.
 func (s *sweeper) paced(ctx context.Context, touches []touch, now time.Time) iter.Seq[[]touch] {
 	return func(yield func([]touch) bool) {
-		for small := range slices.Chunk(touches, smallChunk) {
-			for part := range transactions(small, now) {
-				if !yield(part) {
-					return
-				}
-				s.rest(ctx)
+		for part := range transactions(touches, smallChunk, now) {
+			if !yield(part) {
+				return
 			}
+			s.rest(ctx)
 		}
 	}
 }

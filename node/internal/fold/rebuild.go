@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -34,7 +35,7 @@ type Progress struct {
 	After                        string // the last employee of the last completed chunk; see Rebuild.After
 }
 
-// rebuildDates bounds the dates of one transaction: four weeks of reading for each employee.
+// rebuildDates bounds the dates of one transaction: four weeks of reading for each employee of a chunk.
 const rebuildDates = 28
 
 // ErrMoving means that the company is moving, or has another home.
@@ -127,11 +128,7 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 	if len(employees) == 0 {
 		return nil
 	}
-	for from := r.From; from <= r.To; from += rebuildDates {
-		work := Work{Company: r.Company, Fill: true}
-		for _, e := range employees {
-			work.Spans = append(work.Spans, Span{Employee: e, From: from, To: min(from+rebuildDates-1, r.To)})
-		}
+	for work := range r.transactions(employees) {
 		began := time.Now()
 		o, err := foldOnce(ctx, store, r.Home, work, purpose{exact: true}, r.Clock())
 		if err != nil {
@@ -153,6 +150,25 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 		r.Progress(*p)
 	}
 	return nil
+}
+
+// transactions divides the dates of some employees. Longer ranges get fewer employees each, and are cut only mostDates before their
+// end, because settled hours can only follow overtime to dates that are folded together with their own.
+func (r Rebuild) transactions(employees []string) iter.Seq[Work] {
+	dates := max(min(r.To-r.From+1, mostDates), 1)
+	return func(yield func(Work) bool) {
+		for some := range slices.Chunk(employees, max(r.Chunk*rebuildDates/int(dates), 1)) {
+			for to := r.From + (r.To-r.From)%dates; to <= r.To; to += dates {
+				work := Work{Company: r.Company, Fill: true}
+				for _, e := range some {
+					work.Spans = append(work.Spans, Span{Employee: e, From: max(to-dates+1, r.From), To: to})
+				}
+				if !yield(work) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // FoldStale folds the dates of work whose inputs have changed since their last fold, as a sweep does. Closed days get a new

@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/overload/fairshare"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
@@ -165,7 +166,7 @@ func (s *settling) settle(ctx context.Context, employees []string) error {
 	}); err != nil {
 		return err
 	}
-	for part := range transactions(touchesOf(s.Company, spans), s.clock()) {
+	for part := range transactions(touchesOf(s.Company, spans), mostDates, s.clock()) {
 		if err := s.fold(ctx, part); err != nil {
 			return err
 		}
@@ -242,6 +243,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 // all of it, because a changed date need not have a row. The refolds stay queued, for the sweep to do the rest.
 func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []checked.Doubt) (spans []Span) {
 	today := attendance.DateOf(s.clock().UTC())
+	banks := bank.Exists(sheet.RuleSet.Settings)
 	first := s.From
 	// An adjustment is paid on the first open date, however many closed periods lie in between.
 	for first > today-emptyBack && sheet.closed(first-1) {
@@ -250,6 +252,11 @@ func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []chec
 	for _, p := range pending {
 		from := max(p.From, first-affectedForward)
 		to := min(p.To, s.To+affectedBack, today+ahead)
+		if banks {
+			// Settled hours can only follow overtime to dates that are folded together with their own.
+			from = min(from, max(p.From, today-emptyBack))
+			to = min(p.To, today+ahead)
+		}
 		concerned := []string{p.Employee}
 		if p.Employee == "" {
 			concerned = employees

@@ -160,3 +160,38 @@ func TestAParkedSettlementVouchesForNoLaterPunch(t *testing.T) {
 		}
 	})
 }
+
+// Settled hours can only follow overtime to dates that are folded together with their own.
+func TestAPersonsChangedDatesAreFoldedTogether(t *testing.T) {
+	today := dateNow()
+	var employees []string
+	var spans []Span
+	for i := range 40 {
+		employees = append(employees, fmt.Sprint("e", 10+i))
+		spans = append(spans, Span{Employee: employees[i], From: today - 300, To: today})
+	}
+	var swept []Work
+	for part := range transactions(touchesOf("acme", spans), smallChunk, today.Time()) {
+		swept = append(swept, workOf(part, today)...)
+	}
+	rebuilt := slices.Collect(Rebuild{Company: "acme", From: today - 300, To: today, Chunk: 32}.transactions(employees))
+	for name, all := range map[string][]Work{"the sweep": swept, "a rebuild": rebuilt} {
+		var whole int
+		for _, work := range all {
+			for _, s := range work.Spans {
+				if s.From <= today-300 && today <= s.To {
+					whole++
+				}
+			}
+		}
+		if whole != len(employees) || len(all) < 10 {
+			t.Errorf("%s folds %d of %d people in one piece, with %d transactions", name, whole, len(employees), len(all))
+		}
+	}
+
+	s := settling{From: today - 40, To: today - 30, clock: today.Time}
+	sheet := &Sheet{RuleSet: &attendance.RuleSet{Settings: []attendance.Settings{{Pay: &attendance.PayRules{OvertimeBank: &attendance.OvertimeBank{Months: 1}}}}}}
+	if got := s.pendingSpans(sheet, employees[:1], []checked.Doubt{{From: today - 300, To: today}}); !slices.Equal(got, spans[:1]) {
+		t.Errorf("in a company with a bank, a settlement takes %v of the queued refold %v", got, spans[0])
+	}
+}

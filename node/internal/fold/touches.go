@@ -15,13 +15,17 @@ import (
 // write that many.
 const mostDates = 1000
 
-// transactions splits touches into consecutive batches that are each small enough for one transaction. A batch ends as
-// soon as the reaches of its touches add up to mostDates dates, so it can exceed that number by one touch.
-func transactions(touches []touch, now time.Time) iter.Seq[[]touch] {
+// transactions splits touches into consecutive batches that are each small enough for one transaction. A batch ends once it has
+// most touches, or their reaches add up to mostDates dates. But it takes the rest of its last employee's touches, up to as many dates
+// again, because settled hours can only follow overtime to dates that are folded together with their own.
+func transactions(touches []touch, most int, now time.Time) iter.Seq[[]touch] {
 	return func(yield func([]touch) bool) {
 		for len(touches) > 0 {
 			n := 0
-			for dates := attendance.Date(0); n < len(touches) && dates < mostDates; n++ {
+			for dates := attendance.Date(0); n < len(touches) && dates < 2*mostDates; n++ {
+				if (n >= most || dates >= mostDates) && (touches[n].employee != touches[n-1].employee || touches[n].company != touches[n-1].company) {
+					break
+				}
 				s := touches[n].reach(attendance.DateOf(now.UTC()))
 				dates += s.To - s.From + 1
 			}

@@ -29,6 +29,9 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
+	if err := db.foldQueued(ctx, r, change.EntersBank(c)); err != nil {
+		return nil, err
+	}
 	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
 		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
 			return err
@@ -50,6 +53,9 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
 	if err == nil && r.DryRun && r.Observe != nil {
 		r.Observe(plan)
+	}
+	if err == nil && !r.DryRun {
+		_ = db.foldQueued(ctx, r, plan.TakeBankedHours()) // the change is stored, and the sweep folds what this leaves
 	}
 	return plan, err
 }
@@ -119,7 +125,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 		if err := putRecords(ctx, v.tx, v.deployed, plan.Upgrades, []string{v.home}, []string{v.company}); err != nil {
 			return err
 		}
-		if err := db.settleAdjusted(ctx, v, plan.Upgrades.NewestRulesFrom()); err != nil {
+		if err := db.settleAdjusted(ctx, v); err != nil {
 			return err
 		}
 	}

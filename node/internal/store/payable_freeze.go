@@ -22,6 +22,11 @@ const frozenAtOnce = 8000
 func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) error {
 	p := &plan.Period.Period
 	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
+	if plan.Period.Unsettled {
+		if err := db.checkPaidOnce(ctx, v, p.From, p.To); err != nil {
+			return err
+		}
+	}
 	var begun deletion
 	v.queueDeletion(&begun)
 	run, err := db.lockedRun(ctx, v, RunQuery{Company: v.company, From: p.From, To: p.To})

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"encoding/json/v2"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -10,12 +11,14 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
+	"github.com/punchclock/punchclock/region"
 )
 
 // This file stores and reads the settled hours of banked overtime, which package bank explains. Every change of a day passes through
@@ -26,54 +29,100 @@ import (
 func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[string]bank.Changes) error {
 	// Only a company with the newest rules has changes. That proves that the version has risen, even if this node has yet to read it.
 	v.deployed = upgrade.Newest
-	return db.settleAccounts(ctx, v, changes, (*bank.Account).Settle)
+	records, err := db.settledBy(ctx, v, changes, (*bank.Account).Settle)
+	if err != nil {
+		return err
+	}
+	return v.saveSettled(records)
 }
 
-// settleAdjusted records the settled hours of the adjustments that the previous release has left in the open runs from a date on.
-func (db *DB) settleAdjusted(ctx context.Context, v *companyView, from attendance.Date) error {
+// settleAdjusted records the settled hours of the adjustments that were booked in the open runs before the company got the newest rules.
+func (db *DB) settleAdjusted(ctx context.Context, v *companyView) error {
 	if today, err := v.bankingToday(ctx); err != nil || today == 0 {
 		return err
 	}
+	changes, err := v.openAdjustments(ctx, attendance.MinDate, attendance.MaxDate)
+	if err != nil {
+		return err
+	}
+	records, err := db.settledBy(ctx, v, changes, (*bank.Account).SettleStored)
+	if err != nil {
+		return err
+	}
+	return v.saveSettled(records)
+}
+
+// CheckPaidOnce is for a company with a bank that has yet to get the newest rules, and so records no settled hours. It refuses dates
+// whose adjustments would pay such hours again.
+func (db *DB) CheckPaidOnce(ctx context.Context, home, company string, from, to attendance.Date) error {
+	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+		return db.checkPaidOnce(ctx, v, from, to)
+	})
+	return err
+}
+
+func (db *DB) checkPaidOnce(ctx context.Context, v *companyView, from, to attendance.Date) error {
+	changes, err := v.openAdjustments(ctx, from, to)
+	if err != nil {
+		return err
+	}
+	records, err := db.settledBy(ctx, v, changes, (*bank.Account).SettleStored)
+	for _, r := range records {
+		if r.New.PaysAgain(changes[r.Key.Employee]) {
+			return upgrade.Withheld(fmt.Sprintf("the run would pay banked overtime again that %s has already taken or been paid for %s; "+
+				"it is corrected", r.Key.Employee, r.Key.Date))
+		}
+	}
+	return err
+}
+
+// openAdjustments returns, by employee, what the adjustments that are booked on the open dates of a range have changed.
+func (v *companyView) openAdjustments(ctx context.Context, from, to attendance.Date) (map[string]bank.Changes, error) {
+	var periods []payperiod.Period
+	v.queuePeriods(&periods)
 	changes := make(map[string]bank.Changes)
+	sums := make(map[fold.DayKey]summary.Summary)
 	var document string
-	adjustments := v.queue(`SELECT a.document FROM adjustments AS a WHERE HERE(a) AND `+booked+` ORDER BY a.seq`, from.Time(), attendance.MaxDate.Time())
+	adjustments := v.queue(`SELECT a.document FROM adjustments AS a WHERE HERE(a) AND `+booked+` ORDER BY a.seq`, from.Time(), to.Time())
 	forEach(adjustments, []any{&document}, func() error {
 		var a fold.Adjustment
 		if err := json.Unmarshal([]byte(document), &a); err != nil {
 			return unknownDocument("adjustments", v.company, err)
 		}
+		if isClosed(periods, a.BookedOn) {
+			return nil
+		}
 		if changes[a.Employee] == nil {
 			changes[a.Employee] = make(bank.Changes)
 		}
-		c, found := changes[a.Employee][a.WorkDate]
-		c.After = summary.OfDay(&a.Day)
-		if !found {
-			c.Before = c.After.PayBeyond(new(timesheet.OfAdjustment(&a)))
-		}
-		changes[a.Employee][a.WorkDate] = c
+		key := fold.DayKey{Employee: a.Employee, Date: a.WorkDate}
+		sum := sums[key]
+		sum.Add(timesheet.OfAdjustment(&a))
+		sums[key] = sum
+		changes[a.Employee][a.WorkDate] = bank.Adjusted(&a.Day, &sum)
 		return nil
 	})
-	if err := v.tx.Flush(ctx); err != nil {
-		return err
-	}
-	return db.settleAccounts(ctx, v, changes, (*bank.Account).SettleStored)
+	return changes, v.tx.Flush(ctx)
 }
 
-// settleAccounts stores what settle returns for each account from which the changes withdraw hours. It gets the account with all the
+type settledRecords = []change.Delta[fold.DayKey, bank.Settled]
+
+// settledBy collects what settle returns for each account that the changes can unsettle. It gets the account with all the
 // time off that is booked.
-func (db *DB) settleAccounts(ctx context.Context, v *companyView, changes map[string]bank.Changes, settle func(*bank.Account, bank.Changes) []bank.Settled) error {
+func (db *DB) settledBy(
+	ctx context.Context, v *companyView, changes map[string]bank.Changes, settle func(*bank.Account, bank.Changes) []bank.Settled,
+) (records settledRecords, _ error) {
 	q := bank.Query{Company: v.company, From: attendance.MaxDate, To: attendance.MaxDate, Today: dateOf(time.Now()), Limit: bank.PageSize}
 	for _, employee := range slices.Sorted(maps.Keys(changes)) {
-		if dates := changes[employee].Withdrawn(); len(dates) > 0 {
+		if dates := changes[employee].Unsettling(); len(dates) > 0 {
 			q.Only = append(q.Only, employee)
 			q.From = min(q.From, dates[0])
 		}
 	}
-	var records []change.Delta[fold.DayKey, bank.Settled]
 	for q.Only = range slices.Chunk(q.Only, q.Limit) {
 		accounts, err := db.bookedBanks(ctx, v, q)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		for _, a := range accounts {
 			for _, s := range settle(a, changes[a.Employee]) {
@@ -81,7 +130,28 @@ func (db *DB) settleAccounts(ctx context.Context, v *companyView, changes map[st
 			}
 		}
 	}
+	return records, nil
+}
+
+func (v *companyView) saveSettled(records settledRecords) error {
 	return v.saveDocuments(records, func(key fold.DayKey) (string, string) { return key.Employee, bankSettled + key.Date.String() })
+}
+
+// foldQueued folds the changes that are queued for people who use banked hours. Otherwise a later change could reach a day before
+// the hours that it had banked were ever stored, and so before they could be settled.
+func (db *DB) foldQueued(ctx context.Context, r *change.Request, employees []string) error {
+	if len(employees) == 0 {
+		return nil
+	}
+	return db.withHome(ctx, r.Company, func(home region.Name) error {
+		today := dateOf(time.Now())
+		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today}
+		if r.Settle == nil {
+			return days.Run(ctx, Present{db})
+		}
+		r.Settle(days)
+		return nil
+	})
 }
 
 // BookedBanks implements effect.Store.

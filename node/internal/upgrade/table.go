@@ -79,8 +79,13 @@ func (v Version) Check(feature Feature) error {
 	if v.Allows(feature) {
 		return nil
 	}
-	return punch.Retryable(punch.Upgrading, withheldRetry, "the service is being upgraded, and "+string(feature)+
-		" becomes available when the upgrade is final; nothing was changed, so send the same request again then", nil)
+	return Withheld(string(feature) + " becomes available")
+}
+
+// Withheld refuses a request until the upgrade is final. what says what happens then.
+func Withheld(what string) error {
+	return punch.Retryable(punch.Upgrading, withheldRetry, "the service is being upgraded, and "+what+
+		" when the upgrade is final; nothing was changed, so send the same request again then", nil)
 }
 
 // FeatureOfRoute returns the feature that a route belongs to, or the empty feature, which every version allows.

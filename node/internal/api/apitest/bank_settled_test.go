@@ -137,23 +137,42 @@ func TestTimeOffFromBeforeTheBankIsNotCharged(t *testing.T) {
 	s.wantBank("with an hour off before the bank and one on its first date", 3)
 }
 
-func TestTheUpgradeSettlesWhatThePreviousReleaseWouldPayTwice(t *testing.T) {
+func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia")
 	zone := Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone
-	s.given(fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"effective_from":"<-70>","zone":%q,"pay":{%s,%s},`+
-		`"workplace":{"sites":[{"site":"pays","name":"Pays","pay":{%s}}]}}`, zone, twiceAfterTwoHours, banksHourForHour, twiceAfterTwoHours))
+	rules := fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"effective_from":"<-70>","zone":%q,"calendar":"local","outside_shift":{"overtime_requests":true},`+
+		`"pay":{%s,%s},"workplace":{"sites":[{"site":"pays","name":"Pays","pay":{%[2]s}}]}}`,
+		zone, twiceAfterTwoHours, strings.ReplaceAll(banksHourForHour, `"ratio":1`, `"ratio":1,"on_request":true`))
+	s.given(rules)
 	s.enterWork("ben", -60, 6)
+	request := func(source string) {
+		from := s.At(8, 0).AddDate(0, 0, -60)
+		s.Post("/v1/corrections", object{"id": IDAt(time.Now()), "employee": "ben", "op": "note", "source": source, "reason": "A rush order", "from": from, "until": from.Add(6 * time.Hour)})
+	}
+	request("requested-time-off")
 	s.closeDays("work", -65, -41, true)
-	s.closeDays("expiry", -40, -1, true)
-	s.Post("/v1/roster/employees?rebuild=1", object{"employee": "ben", "name": "BEN", "postings": s.DateIn(-70) + "/pays/"})
-	s.wantOvertime("ben", 0, 0, "2=4.00")
+	s.closeDays("expiry", -40, -21, true)
+
+	line, redating := s.request(strings.Replace(rules, `"pay":`, `"work_date":"end","pay":`, 1))
+	Call[object](s, s.Token, line, redating, 503)
+	Call[object](s, s.Token, "POST /v1/roster/employees?rebuild=1", object{"employee": "ben", "name": "BEN", "postings": s.DateIn(-70) + "/pays/"}, 503)
+	Call[object](s, s.Token, "POST /v1/roster/holidays?rebuild=1", object{"calendar": "local", "date": s.DateIn(-60), "name": "Forgotten"}, 503)
+	s.Post("/v1/roster/holidays", object{"calendar": "local", "date": s.DateIn(30), "name": "Coming"})
+
+	request("requested-overtime")
+	Call[object](s, s.Token, fmt.Sprintf("GET /v1/payroll/export?format=csv&from=%s&to=%s", s.DateIn(-20), s.DateIn(-11)), nil, 503)
+	Call[object](s, s.Token, "PUT /v1/periods/twice", object{"from": s.DateIn(-20), "to": s.DateIn(-11), "closed": true, "accept_incomplete": true}, 503)
+	s.wantOvertime("ben", -10, 0, "")
+
 	s.RaiseVersion()
 	for deadline := time.Now().Add(time.Minute); len(s.upgradeNotices(s.TokenOf("operator", "olga"))) == 0 && time.Now().Before(deadline); {
 		time.Sleep(50 * time.Millisecond)
 	}
-	s.wantOvertime("ben", 0, 0, "")
-	s.wantOvertime("ben", -40, -1, "2=4.00")
+	s.closeDays("twice", -20, -11, true)
+	s.wantOvertime("ben", -20, -11, "")
+	s.wantOvertime("ben", -40, -21, "2=4.00")
+	s.wantBank("after the upgrade", 0)
 }
 
 func TestAPreviewShowsWhatTheBankWouldPay(t *testing.T) {

@@ -113,7 +113,7 @@ func TestAnApprovedLongDayKeepsItsClockOut(t *testing.T) {
 	s.wantAmounts(monday, monday, "worked_hours=8.00")
 	s.Post("/v1/corrections", s.overtimeRequest("requested-overtime", monday, 10))
 	s.wantAmounts(monday, monday, "worked_hours=18.00 planned_hours=8.00")
-	path := fmt.Sprintf("GET /v1/me?from=%[1]s&to=%[1]s", s.DateIn(-monday))
+	path := fmt.Sprintf("GET /v1/me?fresh=1&from=%[1]s&to=%[1]s", s.DateIn(-monday))
 	day := Call[struct{ Days []object }](s, s.TokenOf("employee", "anna"), path, nil, 200).Days[0]
 	if strings.Contains(fmt.Sprint(day["marks"]), "_out") || day["approved_overtime"] == nil {
 		t.Errorf("the day has the marks %v and the approved overtime %v", day["marks"], day["approved_overtime"])

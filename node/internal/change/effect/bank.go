@@ -53,8 +53,8 @@ func (b *banking) note(before, after version, rates wages.Rates) {
 		return
 	}
 	for i := range before.days {
-		change := bank.Change{Before: summary.OfDay(&before.days[i]), After: summary.OfDay(&after.days[i])}
-		if date := before.days[i].Date; !change.After.SamePay(&change.Before) && b.account.Concerns(date, &change) {
+		change := bank.ChangeOf(&before.days[i], &after.days[i])
+		if date := before.days[i].Date; b.account.Concerns(date, &change) {
 			b.changes[date] = change
 		}
 	}

@@ -128,7 +128,7 @@ type Account struct {
 	// Paid and PaidOffsets are the records of closed runs.
 	Paid        []Payout
 	PaidOffsets []Offset
-	Settled     []Settled
+	Settled     []Settled      // in the order of their work dates
 	Closed      []ledger.Dates // the closed periods, in order
 	// LastDays are those of the person's employments, in order. An employment without an end has attendance.MaxDate.
 	LastDays []attendance.Date

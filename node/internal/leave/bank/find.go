@@ -13,8 +13,16 @@ import (
 type found struct {
 	offset Offset
 	kept   map[attendance.Date][]attendance.Banked // the offset's changes of the account, by date
+	on     map[attendance.Date]int64               // the seconds that lie in each date
 	paid   int64                                   // the seconds that the work date would otherwise pay
 	gone   []attendance.Banked                     // the hours that the days no longer have
+}
+
+func (f *found) missing() (seconds int64) {
+	for _, b := range f.gone {
+		seconds += b.RoundedSeconds
+	}
+	return seconds
 }
 
 // tier orders the parts of the days in which settled hours are looked for.
@@ -26,72 +34,111 @@ const (
 	movedBank
 	movedOvertime
 	ownRegular
+	movedRegular
+	movedAnywhere
 )
 
-// place is a part of a day in which settled hours can lie.
-type place struct {
-	tier   tier
+// part is the banked or paid work of a day on one set of terms.
+type part struct {
 	date   attendance.Date
 	share  attendance.Share   // its RoundedSeconds are those that no settled hours have taken yet
 	banked *attendance.Banked // nil for paid work
-	limits []*int64           // the seconds that may still be taken from this and other places together
 }
 
-// find looks for the settled hours. It takes the pairs of hours and places in the order of their fit, so that hours whose terms are
-// unchanged find their own place.
-func (s *Settled) find(days map[attendance.Date]*summary.Summary) found {
-	f := found{offset: Offset{WorkDate: s.WorkDate}, kept: make(map[attendance.Date][]attendance.Banked)}
-	left := slices.Clone(s.Hours)
+// place is a part in which the hours of one record can lie.
+type place struct {
+	*part
+	tier   tier
+	away   bool     // the work itself has gone to this date, so the work date would not pay it
+	limits []*int64 // the seconds that may still be taken from this and other places together
+}
+
+// days has one version of each date in which some records look for their hours.
+type days map[attendance.Date]*summary.Summary
+
+// find looks for the hours of some records, which must be in order, and returns the results by work date. It takes the pairs of hours and places in the order
+// of their fit, so that hours whose terms are unchanged find their own place. An hour of a day serves only one record.
+func (all days) find(records []Settled) map[attendance.Date]*found {
+	parts := make(map[attendance.Date][]*part)
+	for date, day := range all {
+		for i, b := range day.Banking {
+			share := attendance.Share{Site: b.Site, Job: b.Job, Overtime: true, Multiplier: b.Multiplier, RoundedSeconds: b.RoundedSeconds}
+			parts[date] = append(parts[date], &part{date, share, &day.Banking[i]})
+		}
+		for _, share := range day.PaidShares() {
+			parts[date] = append(parts[date], &part{date: date, share: share})
+		}
+	}
 	type pair struct {
-		hours *attendance.Banked
-		at    *place
+		of       *found
+		hours    *attendance.Banked
+		at       *place
+		distance []float64
 	}
 	var pairs []pair
-	places := s.places(days)
-	for i := range left {
-		for _, at := range places {
-			pairs = append(pairs, pair{&left[i], at})
-		}
-	}
-	slices.SortStableFunc(pairs, func(x, y pair) int { return slices.Compare(x.at.distance(x.hours), y.at.distance(y.hours)) })
-	for _, p := range pairs {
-		if seconds := p.at.take(p.hours.RoundedSeconds); seconds > 0 {
-			part := partOf(*p.hours, seconds)
-			p.hours.Seconds -= seconds
-			p.hours.RoundedSeconds -= seconds
-			p.hours.TimeOffSeconds -= part.TimeOffSeconds
-			f.keep(part, p.at)
-		}
-	}
-	f.gone = attendance.AddBanked(nil, left)
-	return f
-}
-
-func (s *Settled) places(days map[attendance.Date]*summary.Summary) (list []*place) {
-	addBank := func(t tier, date attendance.Date, limits ...*int64) {
-		for i, b := range days[date].Banking {
-			share := attendance.Share{Site: b.Site, Job: b.Job, Overtime: true, Multiplier: b.Multiplier, RoundedSeconds: b.RoundedSeconds}
-			list = append(list, &place{t, date, share, &days[date].Banking[i], limits})
-		}
-	}
-	addPaid := func(t tier, date attendance.Date, limits ...*int64) {
-		for _, share := range days[date].PaidShares() {
-			if share.Overtime == (t != ownRegular) {
-				list = append(list, &place{t, date, share, nil, limits})
+	results := make(map[attendance.Date]*found)
+	for i := range records {
+		s := &records[i]
+		f := &found{kept: make(map[attendance.Date][]attendance.Banked), on: make(map[attendance.Date]int64), gone: slices.Clone(s.Hours)}
+		f.offset.WorkDate = s.WorkDate
+		results[s.WorkDate] = f
+		for _, at := range s.places(all, parts) {
+			for j := range f.gone {
+				pairs = append(pairs, pair{f, &f.gone[j], at, at.distance(&f.gone[j])})
 			}
 		}
 	}
-	own := days[s.WorkDate]
+	slices.SortStableFunc(pairs, func(x, y pair) int { return slices.Compare(x.distance, y.distance) })
+	for _, p := range pairs {
+		if seconds := p.at.take(p.hours.RoundedSeconds); seconds > 0 {
+			taken := partOf(*p.hours, seconds)
+			p.hours.Seconds -= seconds
+			p.hours.RoundedSeconds -= seconds
+			p.hours.TimeOffSeconds -= taken.TimeOffSeconds
+			p.of.on[p.at.date] += seconds
+			p.of.keep(taken, p.at)
+		}
+	}
+	for _, f := range results {
+		f.gone = attendance.AddBanked(nil, f.gone)
+	}
+	return results
+}
+
+func (s *Settled) places(all days, parts map[attendance.Date][]*part) (list []*place) {
+	own := all[s.WorkDate]
 	newlyPaid := new(own.WorkedRounded - own.BankedRounded - s.Paid)
-	addBank(ownBank, s.WorkDate)
-	addPaid(ownOvertime, s.WorkDate, newlyPaid)
-	addPaid(ownRegular, s.WorkDate, newlyPaid)
+	for _, p := range parts[s.WorkDate] {
+		switch {
+		case p.banked != nil:
+			list = append(list, &place{p, ownBank, false, nil})
+		case p.share.Overtime:
+			list = append(list, &place{p, ownOvertime, false, []*int64{newlyPaid}})
+		default:
+			list = append(list, &place{p, ownRegular, false, []*int64{newlyPaid}})
+		}
+	}
 	for _, m := range s.Moved {
-		banked := days[m.Date].BankedRounded - m.Banked
-		paid := days[m.Date].Overtime() - m.Paid
+		banked := all[m.Date].BankedRounded - m.Banked
+		paid := all[m.Date].Overtime() - m.Paid
 		gained := new(min(m.Seconds, banked+paid))
-		addBank(movedBank, m.Date, newlyPaid, gained, &banked)
-		addPaid(movedOvertime, m.Date, newlyPaid, gained, &paid)
+		work := newlyPaid
+		if m.WithWork {
+			work = new(min(m.Seconds, all[m.Date].WorkedRounded-m.Worked))
+		}
+		for _, p := range parts[m.Date] {
+			switch {
+			case p.banked != nil:
+				list = append(list, &place{p, movedBank, m.WithWork, []*int64{work, gained, &banked}})
+			case p.share.Overtime:
+				list = append(list, &place{p, movedOvertime, m.WithWork, []*int64{work, gained, &paid}})
+			case m.WithWork:
+				list = append(list, &place{p, movedRegular, true, []*int64{work}})
+			}
+			if m.WithWork && p.share.Overtime {
+				list = append(list, &place{p, movedAnywhere, true, []*int64{work}})
+			}
+		}
 	}
 	return list
 }
@@ -142,7 +189,7 @@ func (f *found) keep(hours attendance.Banked, at *place) {
 	if at.hasTermsOf(&hours) {
 		return
 	}
-	if at.tier != ownBank {
+	if at.tier != ownBank && !at.away {
 		f.paid += hours.RoundedSeconds
 	}
 	now := at.share

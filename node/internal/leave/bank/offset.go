@@ -58,25 +58,52 @@ func (a *Account) AddVersion(day *attendance.Day, paidOn attendance.Date) {
 	a.versions[day.Date] = append(a.versions[day.Date], version{paidOn, summary.OfDay(day)})
 }
 
-// daysOf returns the days of a record as the runs until a date pay them.
-func (a *Account) daysOf(s *Settled, until attendance.Date) map[attendance.Date]*summary.Summary {
-	days := make(map[attendance.Date]*summary.Summary)
-	for _, date := range s.Dates() {
-		days[date] = new(summary.Summary)
+// daysOf returns the days of some records as the runs until a date pay them.
+func (a *Account) daysOf(records []Settled, until attendance.Date) days {
+	all := make(days)
+	for _, date := range datesOf(records) {
+		all[date] = new(summary.Summary)
 		for i, v := range a.versions[date] {
 			if v.paidOn <= until {
-				days[date] = &a.versions[date][i].hours
+				all[date] = &a.versions[date][i].hours
 			}
 		}
 	}
-	return days
+	return all
+}
+
+func datesOf(records []Settled) (dates []attendance.Date) {
+	for i := range records {
+		dates = append(dates, records[i].Dates()...)
+	}
+	return dates
+}
+
+// rivals divides the records into groups that have no date in common. Most groups have a single record.
+func (a *Account) rivals() (groups [][]Settled) {
+	groupOf := make(map[attendance.Date]int)
+	for _, s := range a.Settled {
+		var group []Settled
+		for _, date := range s.Dates() {
+			if i, shared := groupOf[date]; shared {
+				group = append(group, groups[i]...)
+				groups[i] = nil
+			}
+		}
+		group = inOrder(append(group, s))
+		for _, date := range datesOf(group) {
+			groupOf[date] = len(groups)
+		}
+		groups = append(groups, group)
+	}
+	return groups
 }
 
 // kept returns the movements by which the settled hours stay in the account.
 func (a *Account) kept() (list []movement) {
+	results := a.daysOf(a.Settled, attendance.MaxDate).find(a.Settled)
 	for i := range a.Settled {
-		s := &a.Settled[i]
-		kept := s.find(a.daysOf(s, attendance.MaxDate)).kept
+		kept := results[a.Settled[i].WorkDate].kept
 		for _, date := range slices.Sorted(maps.Keys(kept)) {
 			list = append(list, movement{date: date, banked: kept[date], settled: true})
 		}
@@ -102,33 +129,35 @@ func (a *Account) recorded(s *Settled) (list []Offset) {
 // Offsets returns those of the open dates in a range. Each lies in the run that pays its day or adjustment, so that it cancels
 // those hours and is never a deduction from other pay. What closed runs have recorded is not repeated.
 func (a *Account) Offsets(from, to attendance.Date) (list []Offset) {
-	for i := range a.Settled {
-		s := &a.Settled[i]
+	for _, group := range a.rivals() {
 		var dates []attendance.Date
-		for _, date := range s.Dates() {
+		for _, date := range datesOf(group) {
 			for _, v := range a.versions[date] {
 				dates = append(dates, v.paidOn)
 			}
 		}
 		slices.Sort(dates)
-		var told Offset // the sum of the offsets so far
+		told := make([]Offset, len(group)) // the sums of the offsets so far
 		for _, paidOn := range slices.Compact(slices.Clone(dates)) {
 			date := FirstOpen(paidOn, a.Closed)
 			isLast := paidOn == dates[len(dates)-1]
 			if date != paidOn && !isLast {
 				continue
 			}
-			due := s.find(a.daysOf(s, paidOn)).offset
-			due.subtract(told)
-			for _, recorded := range a.recorded(s) {
-				if recorded.Date < date || isLast {
-					due.subtract(recorded)
+			results := a.daysOf(group, paidOn).find(group)
+			for i := range group {
+				due := results[group[i].WorkDate].offset
+				due.subtract(told[i])
+				for _, recorded := range a.recorded(&group[i]) {
+					if recorded.Date < date || isLast {
+						due.subtract(recorded)
+					}
 				}
-			}
-			told.add(due)
-			if from <= date && date <= to && len(due.Shares)+len(due.Banked) > 0 {
-				due.Date = date
-				list = append(list, due)
+				told[i].add(due)
+				if from <= date && date <= to && len(due.Shares)+len(due.Banked) > 0 {
+					due.Date = date
+					list = append(list, due)
+				}
 			}
 		}
 	}

@@ -10,6 +10,9 @@ import (
 
 // Concerns reports whether a change of a date can alter the account.
 func (a *Account) Concerns(date attendance.Date, c *Change) bool {
+	if c.After.SamePay(&c.Before) {
+		return !slices.EqualFunc(c.was, c.is, func(x, y span) bool { return x.start.Equal(y.start) })
+	}
 	isSettled := slices.ContainsFunc(a.Settled, func(s Settled) bool { return slices.Contains(s.Dates(), date) })
 	otherWork := c.After.WorkedRounded != c.Before.WorkedRounded || c.After.Regular() != c.Before.Regular()
 	return isSettled || otherWork || c.Before.TimeOffTaken() != c.After.TimeOffTaken() || len(c.Before.Banking)+len(c.After.Banking) > 0
@@ -22,12 +25,7 @@ func (a *Account) Changed(changes Changes) *Account {
 		uses = append(uses, Use{date, c.After.TimeOffTaken() - c.Before.TimeOffTaken()})
 	}
 	next := a.With(uses)
-	settled := next.Settle(changes)
-	isReplaced := func(old Settled) bool {
-		return slices.ContainsFunc(settled, func(s Settled) bool { return s.WorkDate == old.WorkDate })
-	}
-	next.Settled = append(slices.DeleteFunc(slices.Clone(a.Settled), isReplaced), settled...)
-
+	next.Settled = a.replaced(next.Settle(changes))
 	next.versions = make(map[attendance.Date][]version)
 	maps.Copy(next.versions, a.versions)
 	for date, c := range changes {

@@ -112,3 +112,8 @@ func CompleteEntry(e *ledger.Entry, rule *attendance.OvertimeBank, today attenda
 }
 
 func isMultiplier(m float64) bool { return m >= 1 && m <= 10 && math.Round(m*1000)/1000 == m }
+
+// IsUnsettled reports whether a company has a bank, but records no settled hours, because it has yet to get the newest rules.
+func IsUnsettled(versions []attendance.Settings, upgrades []attendance.Upgrade) bool {
+	return Exists(versions) && !slices.ContainsFunc(upgrades, func(u attendance.Upgrade) bool { return u.RulesVersion >= upgrade.NewestRules })
+}

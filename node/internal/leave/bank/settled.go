@@ -1,6 +1,7 @@
 package bank
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -27,52 +28,68 @@ type Settled struct {
 	Earlier []Offset `json:"earlier,omitempty"`
 }
 
-// Moved says that a change has turned overtime of the work date into regular work, and as much regular work of another date into
-// overtime. That happens when a weekly rule becomes a daily one. They are the same hours of overtime, so the settled hours follow them.
-type Moved struct {
-	Date    attendance.Date `json:"date"`
-	Seconds int64           `json:"seconds"`
-	// Banked and Paid are the overtime that the date had before.
-	Banked int64 `json:"banked_seconds"`
-	Paid   int64 `json:"paid_seconds"`
-}
-
 // Dates returns those whose days the settled hours can lie in.
 func (s *Settled) Dates() []attendance.Date {
 	dates := []attendance.Date{s.WorkDate}
 	for _, m := range s.Moved {
-		dates = append(dates, m.Date)
+		if !slices.Contains(dates, m.Date) {
+			dates = append(dates, m.Date)
+		}
 	}
 	return dates
 }
 
 // Change is a day before and after a fold.
-type Change struct{ Before, After summary.Summary }
+type Change struct {
+	Before, After summary.Summary
+	// was and is are the times of its sessions, which show whether work has gone to another date.
+	was, is []span
+}
+
+// ChangeOf returns the change from one version of a day to another.
+func ChangeOf(before, after *attendance.Day) Change {
+	return Change{summary.OfDay(before), summary.OfDay(after), spansOf(before), spansOf(after)}
+}
+
+// Adjusted returns the change that adjustments with this sum have made to a day. They do not say when its earlier sessions were, so
+// work that an adjacent date has gained may have come from it.
+func Adjusted(after *attendance.Day, sum *summary.Summary) Change {
+	c := Change{After: summary.OfDay(after), is: spansOf(after)}
+	c.Before = c.After.PayBeyond(sum)
+	if sum.WorkedRounded < 0 {
+		c.was = []span{{(after.Date - 1).Time(), (after.Date + 2).Time()}}
+	}
+	return c
+}
 
 // Changes are those of one person, by date.
 type Changes map[attendance.Date]Change
 
-// Withdrawn returns, in order, the dates that lose banked hours or get them on other terms.
-func (all Changes) Withdrawn() []attendance.Date {
-	keeps := func(date attendance.Date) bool {
-		difference := summary.SubtractBanked(all[date].After.Banking, all[date].Before.Banking)
-		return !slices.ContainsFunc(difference, func(b attendance.Banked) bool { return b.TimeOffSeconds < 0 })
-	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), keeps)
+// withdraws reports whether the day loses banked hours or gets them on other terms.
+func (c Change) withdraws() bool {
+	difference := summary.SubtractBanked(c.After.Banking, c.Before.Banking)
+	return slices.ContainsFunc(difference, func(b attendance.Banked) bool { return b.TimeOffSeconds < 0 })
 }
 
-// Settle returns the new records of the days from which some changes withdraw banked hours. The account must still have the days as
-// they were before, and all the time off that is booked. An expiry or a payout in an open run settles nothing, because it is not paid
-// yet. A record without hours stays, because the offsets that closed runs have paid for it must be taken back.
+// Unsettling returns, in order, the dates whose changes can settle hours or move settled ones.
+func (all Changes) Unsettling() []attendance.Date {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(date attendance.Date) bool { return !all[date].withdraws() && !all.shifts(date) })
+}
+
+// Settle returns the new records of the days from which some changes withdraw banked hours, and the records whose hours they move.
+// The account must still have the days as they were before, and all the time off that is booked. An expiry or a payout in an open run
+// settles nothing, because it is not paid yet. A record without hours stays, because the offsets that closed runs have paid for it
+// must be taken back.
 func (a *Account) Settle(changes Changes) (list []Settled) {
 	used := a.replay(attendance.MaxDate, attendance.MaxDate).used
-	week := weeks{changes, make(map[attendance.Date]int64), make(map[attendance.Date]int64)}
-	for _, date := range changes.Withdrawn() {
+	results := a.findBefore(a.Settled, changes)
+	for _, date := range changes.Unsettling() {
+		if !changes[date].withdraws() {
+			continue
+		}
 		day := changes[date].Before
 		earlier, exists := a.settledOn(date)
-		days := a.daysOf(&earlier, attendance.MaxDate)
-		days[date] = &day
-		was := earlier.find(days)
+		was := cmp.Or(results[date], new(found))
 
 		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: slices.Clone(earlier.Moved)}
 		if len(was.gone) == 0 {
@@ -85,52 +102,24 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 				s.Hours = attendance.AddBanked(s.Hours, []attendance.Banked{b})
 			}
 		}
-		if len(s.Hours) == 0 && !exists {
-			continue
+		if len(s.Hours) > 0 || exists {
+			list = append(list, s)
 		}
-		week.follow(&s)
-		s.Earlier = slices.DeleteFunc(a.recorded(&earlier), func(o Offset) bool { return o.Date >= s.Date })
-		list = append(list, s)
 	}
+	mayMove := func(date attendance.Date) bool { return changes.shifts(date) || changes.redates(date) }
+	for _, s := range a.Settled {
+		if !changes[s.WorkDate].withdraws() && slices.ContainsFunc(s.Dates(), mayMove) {
+			s.Date = max(s.Date, FirstOpen(s.WorkDate, a.Closed))
+			s.Moved = slices.Clone(s.Moved)
+			list = append(list, s)
+		}
+	}
+	for i := range list {
+		earlier, _ := a.settledOn(list[i].WorkDate)
+		list[i].Earlier = slices.DeleteFunc(a.recorded(&earlier), func(o Offset) bool { return o.Date >= list[i].Date })
+	}
+	a.follow(list, changes)
 	return list
-}
-
-// weeks finds out why overtime has become regular work, from the changes of the dates around it.
-type weeks struct {
-	changes Changes
-	removed map[attendance.Date]int64 // by the date whose overtime a loss of work has explained
-	moved   map[attendance.Date]int64 // by the date whose new overtime has explained some
-}
-
-// follow tells a record what has become of its day's overtime. As far as other dates have lost work, the hours count as removed.
-// Otherwise the correction of a week would deduct used hours from pay. As far as other dates have gained overtime, they have moved.
-func (w *weeks) follow(s *Settled) {
-	const sameWeek = 6
-	own := w.changes[s.WorkDate]
-	regular := own.After.Regular() - own.Before.Regular()
-	var others []attendance.Date
-	var lost int64
-	for date := s.WorkDate - sameWeek; date <= s.WorkDate+sameWeek; date++ {
-		if c, changed := w.changes[date]; changed && date != s.WorkDate {
-			others = append(others, date)
-			lost += c.Before.WorkedRounded - c.After.WorkedRounded - w.removed[date]
-		}
-	}
-	w.removed[s.WorkDate] = max(min(lost, regular), 0)
-	s.Paid += w.removed[s.WorkDate]
-	regular -= w.removed[s.WorkDate]
-
-	for _, date := range others {
-		c := w.changes[date]
-		banked := c.After.BankedRounded - c.Before.BankedRounded
-		gained := min(banked+c.After.Overtime()-c.Before.Overtime(), c.Before.Regular()-c.After.Regular())
-		if seconds := min(regular, gained-w.moved[date]); seconds > 0 {
-			takenBanked := min(w.moved[date], max(banked, 0))
-			s.Moved = append(s.Moved, Moved{date, seconds, c.Before.BankedRounded + takenBanked, c.Before.Overtime() + w.moved[date] - takenBanked})
-			w.moved[date] += seconds
-			regular -= seconds
-		}
-	}
 }
 
 // SettleStored is Settle for changes that the account has already, because an earlier release has stored them as adjustments.
@@ -144,6 +133,43 @@ func (a *Account) SettleStored(changes Changes) []Settled {
 		}
 	}
 	return was.Settle(pending)
+}
+
+// PaysAgain reports whether the days of some changes, which have led to the record, pay other hours without it than with it.
+func (s Settled) PaysAgain(changes Changes) bool {
+	return len(new(Account).findAfter([]Settled{s}, changes)[s.WorkDate].offset.Shares) > 0
+}
+
+// findBefore and findAfter look for the hours of some records in the days as they are on either side of some changes.
+func (a *Account) findBefore(records []Settled, changes Changes) map[attendance.Date]*found {
+	return a.daysOf(records, attendance.MaxDate).with(changes, func(c Change) summary.Summary { return c.Before }).find(records)
+}
+
+func (a *Account) findAfter(records []Settled, changes Changes) map[attendance.Date]*found {
+	return a.daysOf(records, attendance.MaxDate).with(changes, func(c Change) summary.Summary { return c.After }).find(records)
+}
+
+// with replaces the days that have changes by one side of these.
+func (all days) with(changes Changes, side func(Change) summary.Summary) days {
+	for date := range all {
+		if c, changed := changes[date]; changed {
+			all[date] = new(side(c))
+		}
+	}
+	return all
+}
+
+// replaced returns the account's records after some new ones have been stored, in order.
+func (a *Account) replaced(records []Settled) []Settled {
+	isReplaced := func(old Settled) bool {
+		return slices.ContainsFunc(records, func(s Settled) bool { return s.WorkDate == old.WorkDate })
+	}
+	return inOrder(append(slices.DeleteFunc(slices.Clone(a.Settled), isReplaced), records...))
+}
+
+func inOrder(records []Settled) []Settled {
+	slices.SortFunc(records, func(x, y Settled) int { return cmp.Compare(x.WorkDate, y.WorkDate) })
+	return records
 }
 
 func (a *Account) settledOn(date attendance.Date) (s Settled, found bool) {
