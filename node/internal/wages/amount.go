@@ -50,13 +50,19 @@ func (a *Amount) UnmarshalJSON(text []byte) (err error) {
 	return err
 }
 
-// share returns an amount times a fraction, rounded to a multiple of unit with halves away from zero. This is the only place
-// where a cost is rounded.
+// share returns an amount times a fraction, rounded to a multiple of unit.
 func share(a Amount, numerator, denominator int64, unit Amount) Amount {
 	product := new(big.Int).Mul(big.NewInt(int64(a)), big.NewInt(numerator))
-	sign := Amount(product.Sign())
-	divisor := big.NewInt(denominator * int64(unit))
-	product.Abs(product)
-	product.Add(product, new(big.Int).Rsh(divisor, 1))
-	return sign * Amount(product.Quo(product, divisor).Int64()) * unit
+	return quotient(product, big.NewInt(denominator), unit)
+}
+
+// rounded rounds an exact number of ten-thousandths to a multiple of unit.
+func rounded(exact *big.Rat, unit Amount) Amount { return quotient(exact.Num(), exact.Denom(), unit) }
+
+// quotient divides, and rounds to a multiple of unit with halves away from zero. This is the only place where a cost is rounded.
+func quotient(numerator, denominator *big.Int, unit Amount) Amount {
+	divisor := new(big.Int).Mul(denominator, big.NewInt(int64(unit)))
+	units := new(big.Int).Abs(numerator)
+	units.Add(units, new(big.Int).Rsh(divisor, 1))
+	return Amount(numerator.Sign()) * Amount(units.Quo(units, divisor).Int64()) * unit
 }

@@ -2,6 +2,7 @@ package wages
 
 import (
 	"maps"
+	"math/big"
 	"slices"
 	"time"
 
@@ -14,6 +15,10 @@ import (
 // that all unpaid hours of its term are of the term's planned hours. So a term without work costs nothing, one of five equal days
 // costs a fifth, and no date costs less than nothing. The price is that a free day depends on its whole term, which may reach
 // beyond the dates of a report. Both losses are linear in the unpaid hours, which lets an adjustment be priced by itself.
+//
+// In a term with unpaid leave, a date costs the difference between two rounded running totals of what the term has earned, so that
+// the term adds up to its exact cost, rounded once. Running totals of the losses would not do, because a rounded loss can exceed
+// the date's rounded part.
 
 // term is the calendar month of a monthly salary, and the company's week for the others.
 type term struct{ first, last attendance.Date }
@@ -75,6 +80,8 @@ type plannedDay struct {
 	holiday int64
 	// withheld is the part of the holiday that falls into unpaid leave. A day shows it only as a holiday that pays less.
 	withheld int64
+	// taken is how many of the hours are unpaid, according to the days that the Person knows.
+	taken int64
 }
 
 // unpaid returns how many of the planned hours a day does not pay.
@@ -113,11 +120,12 @@ func (p *Person) hoursOf(t term) *termHours {
 		holiday := allAway[i].Totals.Holiday
 		day := plannedDay{hours: max(worth(&allAway[i]), worth(&wholeDays[i])), holiday: holiday}
 		day.withheld = max(holiday-wholeDays[i].Totals.Holiday, 0)
+		if off, known := p.timeOff[allAway[i].Date]; known {
+			day.taken = min(day.unpaid(off), day.hours)
+		}
 		hours.days = append(hours.days, day)
 		hours.planned += day.hours
-		if off, known := p.timeOff[allAway[i].Date]; known {
-			hours.unpaid += min(day.unpaid(off), day.hours)
-		}
+		hours.unpaid += day.taken
 	}
 	p.terms[t] = hours
 	return hours
@@ -150,14 +158,37 @@ func (on *pricing) salary(s *summary.Summary) {
 	if t := on.term(); off.unpaid > 0 || on.mayHaveUnpaidLeave(t) {
 		hours := on.hoursOf(t)
 		day := hours.days[on.date-t.first]
-		unpaid := on.within(day, day.unpaid(off))
-		if day.hours > 0 {
-			part -= share(part, unpaid, day.hours, on.unit)
-		} else if hours.unpaid > 0 {
-			part -= share(part, hours.unpaid, hours.planned, on.unit)
+		day.taken = on.within(day, day.unpaid(off))
+		if day.taken > 0 || hours.unpaid > 0 {
+			total := new(big.Rat)
+			for i, earlier := range hours.days[:on.date-t.first] {
+				total.Add(total, on.on(t.first+attendance.Date(i)).earned(hours, earlier))
+			}
+			before := rounded(total, on.unit)
+			total.Add(total, on.earned(hours, day))
+			part = rounded(total, on.unit) - before
 		}
 	}
 	on.add(on.usual, Salaries, part)
+}
+
+// earned returns exactly what unpaid leave leaves of the date's part of a salary.
+func (on *pricing) earned(hours *termHours, day plannedDay) *big.Rat {
+	if day.hours > 0 {
+		return on.exactPart(hours.term, day.hours-day.taken, day.hours)
+	}
+	return on.exactPart(hours.term, hours.planned-hours.unpaid, hours.planned)
+}
+
+// exactPart returns a fraction of the date's part of a salary, without rounding. It is zero unless the date has a salary with this term.
+func (on *pricing) exactPart(t term, numerator, denominator int64) *big.Rat {
+	if !on.salaried || on.term() != t {
+		return new(big.Rat)
+	}
+	rate := on.rates.On(on.date, "")
+	_, of := placeIn(rate.Per, on.date.Time())
+	part := big.NewRat(int64(*rate.Salary), int64(of))
+	return part.Mul(part, big.NewRat(numerator, denominator))
 }
 
 // adjustSalary adds what a change of a closed day's unpaid leave takes from that day and from the free days of its term.
@@ -172,13 +203,13 @@ func (on *pricing) adjustSalary(difference *summary.Summary) {
 	if unpaid == 0 {
 		return
 	}
-	var free Amount
+	loss := on.exactPart(hours.term, unpaid, day.hours)
 	for i, each := range hours.days {
-		if other := on.on(hours.first + attendance.Date(i)); each.hours == 0 && other.salaried && other.term() == hours.term {
-			free += other.partOfSalary()
+		if each.hours == 0 {
+			loss.Add(loss, on.on(hours.first+attendance.Date(i)).exactPart(hours.term, unpaid, hours.planned))
 		}
 	}
-	on.add(on.usual, Salaries, -share(on.partOfSalary(), unpaid, day.hours, on.unit)-share(free, unpaid, hours.planned, on.unit))
+	on.add(on.usual, Salaries, -rounded(loss, on.unit))
 }
 
 // within limits unpaid seconds, which an adjustment may give back, to the hours of a day.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
 func parse[T any](t *testing.T, text string) (value T) {
@@ -19,9 +20,9 @@ func parse[T any](t *testing.T, text string) (value T) {
 	return value
 }
 
-// plan returns the report of some dates of 2027 for Anna, who has the same shift from Monday to Friday, or without a shift no pattern.
-// Her unpaid leave is given as dates, each with the members of an absence unless it is a whole day.
-func plan(t *testing.T, settings, shift, rates, options, from, to string, leave ...string) *Report {
+// anna has the same shift from Monday to Friday, or without a shift no pattern.
+// Her unpaid leave is given as dates of 2027, each with the members of an absence unless it is a whole day.
+func anna(t *testing.T, settings, shift string, leave ...string) (attendance.Timeline, *attendance.Rules) {
 	t.Helper()
 	general := attendance.DefaultSettings("Europe/Berlin")
 	if err := json.Unmarshal([]byte(settings), &general); err != nil {
@@ -33,8 +34,6 @@ func plan(t *testing.T, settings, shift, rates, options, from, to string, leave 
 	if err != nil {
 		t.Fatal(err)
 	}
-	date := func(text string) attendance.Date { return parse[attendance.Date](t, `"2027-`+text+`"`) }
-	e := Estimate{Options: new(parse[Options](t, options)), From: date(from), To: date(to), Planned: true}
 	timeline := attendance.Timeline{Employee: "anna", Rostered: true, Assignments: []attendance.Assignment{{From: schedule.EffectiveFrom, Schedule: "s"}}}
 	if shift == "null" {
 		timeline.Assignments = nil
@@ -43,6 +42,15 @@ func plan(t *testing.T, settings, shift, rates, options, from, to string, leave 
 		day, members, _ := strings.Cut(text, " ")
 		timeline.Absences = append(timeline.Absences, parse[attendance.Absence](t, `{"kind":"unpaid","date":"2027-`+day+`",`+cmp.Or(members, `"part":"full"`)+`}`))
 	}
+	return timeline, rules
+}
+
+// plan returns Anna's report of some dates of 2027.
+func plan(t *testing.T, settings, shift, rates, options, from, to string, leave ...string) *Report {
+	t.Helper()
+	timeline, rules := anna(t, settings, shift, leave...)
+	date := func(text string) attendance.Date { return parse[attendance.Date](t, `"2027-`+text+`"`) }
+	e := Estimate{Options: new(parse[Options](t, options)), From: date(from), To: date(to), Planned: true}
 	if err := e.Add(&Worker{Person: &board.Person{Employee: "anna", Name: "=Anna"}, Rates: parse[Rates](t, rates), Timeline: timeline}, rules); err != nil {
 		t.Fatal(err)
 	}
@@ -110,16 +118,24 @@ func TestUnpaidLeaveLowersASalary(t *testing.T) {
 		leave                  []string
 		want                   string
 	}{
-		"five working days":        {office, weekly, "01-04", "01-10", days(1, 4, 8), "0.00 []"},
-		"seven days":               {office, weekly, "01-04", "01-10", days(1, 4, 10), "0.00 []"},
-		"the week after":           {office, weekly, "01-11", "01-17", days(1, 4, 10), "700.00 []"},
-		"only a weekend":           {office, weekly, "01-04", "01-10", days(1, 9, 10), "700.00 []"},
-		"one day":                  {office, weekly, "01-04", "01-10", days(1, 5, 5), "560.00 []"},
-		"half a day":               {office, weekly, "01-04", "01-10", []string{`01-05 "part":"first_half"`}, "630.00 []"},
-		"two hours":                {office, weekly, "01-04", "01-10", []string{`01-05 "part":"minutes","minutes":120`}, "665.00 []"},
-		"a month from Saturday":    {office, monthly, "05-01", "05-31", days(5, 3, 31), "0.00 []"},
-		"a quarter of a month":     {office, monthly, "02-01", "02-28", days(2, 8, 12), "2100.00 []"},
-		"a week of a year":         {office, `[{"salary":36500,"per":"year"}]`, "01-04", "01-17", days(1, 4, 8), "700.00 []"},
+		"five working days":       {office, weekly, "01-04", "01-10", days(1, 4, 8), "0.00 []"},
+		"seven days":              {office, weekly, "01-04", "01-10", days(1, 4, 10), "0.00 []"},
+		"the week after":          {office, weekly, "01-11", "01-17", days(1, 4, 10), "700.00 []"},
+		"only a weekend":          {office, weekly, "01-04", "01-10", days(1, 9, 10), "700.00 []"},
+		"one day":                 {office, weekly, "01-04", "01-10", days(1, 5, 5), "560.00 []"},
+		"half a day":              {office, weekly, "01-04", "01-10", []string{`01-05 "part":"first_half"`}, "630.00 []"},
+		"two hours":               {office, weekly, "01-04", "01-10", []string{`01-05 "part":"minutes","minutes":120`}, "665.00 []"},
+		"a month from Saturday":   {office, monthly, "05-01", "05-31", days(5, 3, 31), "0.00 []"},
+		"a quarter of a month":    {office, monthly, "02-01", "02-28", days(2, 8, 12), "2100.00 []"},
+		"a week of a year":        {office, `[{"salary":36500,"per":"year"}]`, "01-04", "01-17", days(1, 4, 8), "700.00 []"},
+		"one of 21 days":          {office, `[{"salary":2100,"per":"month"}]`, "01-01", "01-31", days(1, 5, 5), "2000.00 []"},
+		"all but one of 21 days":  {office, `[{"salary":1000,"per":"month"}]`, "01-01", "01-31", days(1, 2, 31), "47.62 []"},
+		"a day of an uneven week": {office, `[{"salary":801,"per":"week"}]`, "01-04", "01-10", days(1, 5, 5), "640.80 []"},
+		"a day of an uneven year": {office, `[{"salary":50000,"per":"year"}]`, "01-04", "01-10", days(1, 5, 5), "767.12 []"},
+		"less than a cent a day":  {office, `[{"salary":"0.21","per":"month"}]`, "01-01", "01-31", days(1, 4, 15), "0.11 []"},
+		"a rise in the month": { // 15 dates at 100 and 16 at 200, of which 4 and 6 are free: 4700 - 100 - 1600/21
+			office, `[{"salary":3100,"per":"month"},{"from":"2027-01-16","salary":6200,"per":"month"}]`, "01-01", "01-31", days(1, 5, 5), "4523.81 []",
+		},
 		"a week without a pattern": {"null", weekly, "01-04", "01-10", days(1, 4, 8), "0.00 []"},
 		"a day without a pattern":  {"null", weekly, "01-04", "01-10", days(1, 5, 5), "560.00 []"},
 		"more than a standard day": {"null", weekly, "01-04", "01-10", []string{`01-05 "part":"minutes","minutes":600`}, "560.00 [{{anna =Anna} [unpaid_leave]}]"},
@@ -132,6 +148,30 @@ func TestUnpaidLeaveLowersASalary(t *testing.T) {
 			date := strings.TrimPrefix(day.ID, "2027-")
 			if alone := plan(t, settings, c.shift, c.rates, `{}`, date, date, c.leave...).Total; alone != day.Costs || day.Planned < 0 {
 				t.Errorf("%s: %s costs %s alone, and %s in the whole report", name, date, alone.Planned, day.Planned)
+			}
+		}
+	}
+}
+
+func TestUnpaidLeaveCostsTheSameAsAnAdjustment(t *testing.T) {
+	const (
+		settings = `{"time_off":{"unpaid":["unpaid"]}}`
+		office   = `{"start":"09:00","end":"17:00"}`
+	)
+	for _, salary := range []Amount{2100 * One, 3000 * One, 4321 * One} {
+		rates := fmt.Sprintf(`[{"salary":%s,"per":"month"}]`, salary)
+		want := share(salary, 20, 21, One/100) // January has 21 working days
+		for _, day := range []string{"01-01", "01-05", "01-13", "01-21", "01-29"} {
+			timeline, rules := anna(t, settings, office, day)
+			timeline.From = timeline.Absences[0].Date
+			timeline.To = timeline.From
+			leave := summary.OfDay(&AsPlanned(timeline, rules)[0])
+			adjustment := NewPerson(&Options{}, parse[Rates](t, rates), timeline, rules).Adjustment(timeline.From, &leave)
+
+			adjusted := salary + adjustment.Total()
+			direct := plan(t, settings, office, rates, `{}`, "01-01", "01-31", day).Total.Planned
+			if direct != want || adjusted != want {
+				t.Errorf("%s a month with leave on %s costs %s, and %s with an adjustment, want %s", salary, day, direct, adjusted, want)
 			}
 		}
 	}

@@ -155,25 +155,42 @@ func (b *bill) salary(d date) {
 		b.unrated = b.unrated || (b.employed(d) && !hasRate)
 		return
 	}
-	part := b.part(d)
-	planned, unpaid := b.planned(d), b.unpaidOn(d)
-	b.unrated = b.unrated || unpaid > planned
-	if planned == 0 {
-		unpaid = 0
-		for _, other := range b.term(d) {
-			planned += b.planned(other)
-			unpaid += min(b.unpaidOn(other), b.planned(other))
-		}
+	b.unrated = b.unrated || b.unpaidOn(d) > b.planned(d)
+	var planned, unpaid int64
+	hours := map[date]int64{}
+	for _, other := range b.term(d) {
+		hours[other] = b.planned(other)
+		planned += hours[other]
+		unpaid += min(b.unpaidOn(other), hours[other])
 	}
-	b.sums[b.postingOn(d)] += part - fraction(part, min(unpaid, planned), planned)
+	if unpaid == 0 {
+		b.sums[b.postingOn(d)] += b.part(d)
+		return
+	}
+	until := func(end date) int64 {
+		total := new(big.Rat)
+		for _, other := range b.term(d) {
+			if other >= end {
+				break
+			}
+			paid := big.NewRat(planned-unpaid, planned)
+			if own := hours[other]; own > 0 {
+				paid = big.NewRat(max(own-b.unpaidOn(other), 0), own)
+			}
+			total.Add(total, paid.Mul(paid, b.exactPart(other, d)))
+		}
+		return toCents(total)
+	}
+	b.sums[b.postingOn(d)] += until(d+1) - until(d)
 }
 
-// fraction rounds a share of some cents.
-func fraction(cents, numerator, denominator int64) int64 {
-	if numerator == 0 {
-		return 0
+// exactPart returns the salary of a date without rounding, if it has one with the same term as another date.
+func (b *bill) exactPart(d, other date) *big.Rat {
+	if !b.salaried(d) || !slices.Equal(b.term(d), b.term(other)) {
+		return new(big.Rat)
 	}
-	return toCents(big.NewRat(cents, 100), big.NewRat(numerator, denominator))
+	begins, ends := b.salaryPeriod(d)
+	return new(big.Rat).Mul(exact(b.rateOn(d, "").Salary), big.NewRat(1, int64(ends-begins)))
 }
 
 // term returns the dates whose unpaid leave lowers the salary of a free day.
@@ -237,26 +254,38 @@ func (b *bill) adjustSalary(d date, difference amounts) {
 	unpaid := unpaidSeconds(difference) + min(max(int64(math.Round(-3600*difference["holiday_hours"])), 0), b.withheld(d, 0))
 	b.unrated = b.unrated || max(unpaid, -unpaid) > planned
 	unpaid = min(max(unpaid, -planned), planned)
-	var free, all int64
+	if unpaid == 0 {
+		return
+	}
+	var all int64
+	free := new(big.Rat)
 	for _, other := range b.term(d) {
 		all += b.planned(other)
-		if b.planned(other) == 0 && b.salaried(other) && slices.Equal(b.term(other), b.term(d)) {
-			free += b.part(other)
+		if b.planned(other) == 0 {
+			free.Add(free, b.exactPart(other, d))
 		}
 	}
-	b.sums[b.postingOn(d)] -= fraction(b.part(d), unpaid, planned) + fraction(free, unpaid, all)
+	loss := new(big.Rat).Mul(b.exactPart(d, d), big.NewRat(unpaid, planned))
+	loss.Add(loss, free.Mul(free, big.NewRat(unpaid, all)))
+	b.sums[b.postingOn(d)] -= toCents(loss)
 }
 
-// part returns the cents of a salary that fall on a date.
-func (b *bill) part(d date) int64 {
-	rate := b.rateOn(d, "")
+// salaryPeriod returns the first date of the year, month or week that a date's salary pays for, and that of the next one.
+func (b *bill) salaryPeriod(d date) (first, next date) {
+	per := b.rateOn(d, "").Per
 	year, month, _ := d.time().Date()
 	begins := map[string]time.Time{
 		"year": time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC), "month": time.Date(year, month, 1, 0, 0, 0, 0, time.UTC), "week": d.latest(time.Sunday).time(),
-	}[rate.Per]
-	ends := map[string]time.Time{"year": begins.AddDate(1, 0, 0), "month": begins.AddDate(0, 1, 0), "week": begins.AddDate(0, 0, 7)}[rate.Per]
+	}[per]
+	ends := map[string]time.Time{"year": begins.AddDate(1, 0, 0), "month": begins.AddDate(0, 1, 0), "week": begins.AddDate(0, 0, 7)}[per]
+	return dateOf(begins), dateOf(ends)
+}
+
+// part returns the cents of a salary that fall on a date in a term without unpaid leave.
+func (b *bill) part(d date) int64 {
+	begins, ends := b.salaryPeriod(d)
 	until := func(end date) int64 {
-		return toCents(exact(rate.Salary), big.NewRat(int64(end-dateOf(begins)), int64(dateOf(ends)-dateOf(begins))))
+		return toCents(exact(b.rateOn(d, "").Salary), big.NewRat(int64(end-begins), int64(ends-begins)))
 	}
 	return until(d+1) - until(d)
 }
