@@ -41,6 +41,11 @@ func (a Amount) String() string {
 	return strings.TrimSuffix(strings.TrimSuffix(text, "0"), "0")
 }
 
+// withDecimals writes exactly so many decimals. A cost loses nothing with its currency's, because it is rounded to them already.
+func (a Amount) withDecimals(decimals int) string {
+	return big.NewRat(int64(a), int64(One)).FloatString(decimals)
+}
+
 // MarshalText makes an Amount a string in JSON, because most programs would read a number as a float.
 func (a Amount) MarshalText() ([]byte, error) { return []byte(a.String()), nil }
 

@@ -46,7 +46,7 @@ func (r *Report) WriteCSV(out io.Writer, complete *timesheet.Completeness) error
 		row := &rows[i]
 		costs := []string{"", ""}
 		if priced[row.Employee] {
-			costs = []string{row.Planned.String(), row.Actual.String()}
+			costs = []string{row.Planned.withDecimals(r.Decimals), row.Actual.withDecimals(r.Decimals)}
 		}
 		texts := []string{w.Guard(row.Employee), w.Guard(row.Name), w.Guard(row.Team), w.Guard(row.Site), w.Guard(row.Job)}
 		leftOut := lacking[row.Employee]

@@ -185,6 +185,24 @@ func TestTheFileMarksAPersonWithoutARate(t *testing.T) {
 	}
 }
 
+func TestTheFileHasTheCurrencysDecimals(t *testing.T) {
+	for currency, want := range map[string]string{
+		"JPY": ",8509,-3,", "EUR": ",8509.00,-3.00,", "": ",8509.00,-3.00,", "KWD": ",8509.000,-3.000,", "CLF": ",8509.0000,-3.0000,",
+	} {
+		r := plan(t, `{}`, `{"start":"09:00","end":"10:00"}`, `[{"hourly":8509}]`, `{"currency":"`+currency+`"}`, "01-04", "01-04")
+		r.Rows[0].Actual = -3 * One
+		var file strings.Builder
+		if err := r.WriteCSV(&file, nil); err != nil || !strings.Contains(file.String(), want+currency) {
+			t.Errorf("the file in %q is %q (%v), want %q in it", currency, file.String(), err, want)
+		}
+	}
+	for amount, decimals := range map[string]int{"207.480": 3, "10.498": 3, "-0.05": 2, "14.50": 2, "0": 0, "100": 0} {
+		if got := parse[Amount](t, `"`+amount+`"`).withDecimals(decimals); got != amount {
+			t.Errorf("%s with %d decimals is %s", amount, decimals, got)
+		}
+	}
+}
+
 func FuzzAnAmountSurvivesItsText(f *testing.F) {
 	for _, text := range []string{"14.5", "-0.0001", "1.23450", "1e3", ""} {
 		f.Add(text)
