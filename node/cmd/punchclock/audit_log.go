@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 )
@@ -68,6 +70,12 @@ func auditLines(e board.Audited) (lines []string) {
 		for _, d := range r.Changes {
 			lines = append(lines, head+strings.TrimSpace(r.Employee+" "+r.Kind)+d.Text())
 		}
+	}
+	var erasure struct {
+		Owed payable.Owed `json:"confirmed_owed"`
+	}
+	if e.Action == string(fold.ChangeErasure) && json.Unmarshal([]byte(e.Document), &erasure) == nil && !erasure.Owed.IsEmpty() {
+		return []string{head + e.Subject + ", still owed " + erasure.Owed.String()}
 	}
 	if lines == nil {
 		return []string{head + strings.TrimSpace(e.Subject)}

@@ -87,7 +87,7 @@ func (c *employeeErase) Run(ctx context.Context, out io.Writer) error {
 		if err != nil {
 			return fmt.Errorf("%w; an erasure that has begun goes on when the command runs again", err)
 		}
-		_, err = fmt.Fprintf(out, "the employee is erased, totals are left: %s\n", counted(done))
+		_, err = fmt.Fprintf(out, "the employee is erased, and totals remain under a pseudonym; records removed or pseudonymised: %s\n", counted(done))
 		return err
 	})
 }

@@ -97,7 +97,7 @@ func TestAnErasureKeepsWhatRunsPay(t *testing.T) {
 			s.wantCommand(1, erase, "nothing was erased", owed, "deletes: .*payout_days:study", "--confirm-owed")
 			s.wantText(weeksTotals+"&format=jsonl", `"employee":"ben"`)
 			s.wantCommand(0, append(erase, "--confirm-owed"))
-			s.wantCommand(0, []string{"audit-log", s.Company, s.admin()}, "erasure")
+			s.wantCommand(0, []string{"audit-log", s.Company, s.admin()}, `erasure  \(erased\), still owed .*`+owed+".*deletes: .*payout_days:study")
 
 			kept := strings.Replace(bensList, ":sick", ":erased", 1)
 			for _, closed := range []bool{closes, !closes, closes} {
