@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/payable"
@@ -15,10 +16,14 @@ func isPayout(field string) bool {
 	return field == payable.FlexitimePayout || (kind != "" && (group == payable.PayoutDays || group == payable.PayoutHours))
 }
 
-// PayoutAmounts lists the amounts for payouts of flexitime and of these kinds of leave.
+// PayoutAmounts lists the amounts for payouts of flexitime and of these kinds of leave. It leaves out banked overtime, whose
+// payouts are exported as overtime, so that such a column would always be zero.
 func PayoutAmounts(kinds []string) []string {
 	s := amountSet{payable.FlexitimePayout: true}
 	for _, kind := range slices.Concat(standardKinds, kinds) {
+		if kind == attendance.BankedOvertime {
+			continue
+		}
 		s[payable.PayoutDays+":"+kind] = true
 		s[payable.PayoutHours+":"+kind] = true
 	}

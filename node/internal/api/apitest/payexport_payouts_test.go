@@ -58,3 +58,22 @@ func TestPayoutsAreExportedInTheRunOfTheirDate(t *testing.T) {
 		t.Errorf("want %s in the summary %s", want, got)
 	}
 }
+
+// The bank's payouts are exported as overtime, so a column for them would always be zero.
+func TestPayoutsOfBankedOvertimeAreNotOfferedAsAColumn(t *testing.T) {
+	t.Parallel()
+	s := newFarShop(t)
+	s.given(s.payRules(-70, twiceAfterTwoHours+","+banksHourForHour), `PUT /v1/leave-allowances {"allowances":[{"kind":"study","days":9},{"kind":"banked_overtime"}]}`)
+	s.enterWork("ben", -12, 6)
+	s.wantBank("at first", 4)
+	s.given(balanceEntry("ben", `"kind":"banked_overtime","type":"payout","date":"<-5>","hours":1`),
+		`PUT /v1/payroll/layouts/own {"name":"Own","separator":",","decimal_mark":".","columns":[{"field":"employee","label":"E"},`+
+			`{"field":"overtime_hours","label":"O"},{"field":"payout_hours:banked_overtime","label":"H"}]}`)
+
+	// A layout that has the column can still be saved and exported.
+	s.wantText("/v1/payroll/export?fresh=1&from=<-5>&to=<-5>&layout=own&accept_incomplete=1", "E,O,H\r\nben,1.00,0.00\r\n")
+	offered := fmt.Sprint(Call[struct{ Payouts []string }](s, s.Token, "GET /v1/payroll/amounts", nil, 200).Payouts)
+	if strings.Contains(offered, "banked_overtime") || !strings.Contains(offered, "payout_hours:study") {
+		t.Errorf("the offered payouts are %s, want those of study and none of banked_overtime", offered)
+	}
+}
