@@ -66,7 +66,11 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 		unnamed := len(books.Unnamed)
 		export := func(from, to string) (Lists, error) { return c.export(ctx, endpoint, from, to) }
 		for i := range changes {
-			if err := books.take(&changes[i], export); err != nil {
+			err := books.take(&changes[i], export)
+			if err != nil && ctx.Err() != nil {
+				return nil //nolint:nilerr // the consumer was interrupted during an export, and has saved nothing of this response
+			}
+			if err != nil {
 				return err
 			}
 		}

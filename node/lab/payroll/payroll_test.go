@@ -60,6 +60,11 @@ func serve(t *testing.T, answers int, end func()) *httptest.Server {
 	var given atomic.Int64
 	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.RequestURI() == "/v1/export/totals?format=jsonl&from=2027-01-01&to=2027-01-31" {
+			if given.Add(1) > int64(answers) {
+				end()
+				<-r.Context().Done()
+				return
+			}
 			fmt.Fprintln(w, `{"employee":"ben","payable":[{"amount":"regular_hours","seconds":3}]}`+"\n"+`{"end":{"rows":1}}`)
 			return
 		}
@@ -88,7 +93,7 @@ func TestPaysOnce(t *testing.T) {
 	if err := os.WriteFile(token, []byte("secret\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for answers := range len(changes) / 2 {
+	for answers := range len(changes)/2 + 1 {
 		path := filepath.Join(t.TempDir(), "books.json")
 		for _, most := range []int{answers, len(changes)} {
 			ctx, end := context.WithCancel(t.Context())

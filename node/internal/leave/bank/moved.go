@@ -24,6 +24,12 @@ type Moved struct {
 	Worked   int64 `json:"worked_seconds,omitzero"`
 }
 
+// stillMoved returns a record's moves without those to dates that its hours have left, because the overtime of such a date may have
+// been used since. Hours that a correction has removed keep all moves, because their work may be entered again.
+func (f *found) stillMoved(list []Moved) []Moved {
+	return slices.DeleteFunc(slices.Clone(list), func(m Moved) bool { return f.on[m.Date] == 0 && len(f.gone) == 0 })
+}
+
 type span struct{ start, end time.Time }
 
 func spansOf(day *attendance.Day) (list []span) {
@@ -81,6 +87,55 @@ func (a *Account) follow(records []Settled, changes Changes) {
 	for i := range records {
 		t.followWeek(&records[i])
 	}
+	a.placeRest(records, changes, missingOf(before)+changes.removedWork())
+}
+
+// placeRest holds the law that only removed work makes a debt. After several changes, records can compete for the same hours of a date.
+// Those that lose go to the nearest work that no record has, until no more seconds are missing than allowed.
+func (a *Account) placeRest(records []Settled, changes Changes, allowed int64) {
+	results := a.findAfter(a.replaced(records), changes)
+	for i := range records {
+		s := &records[i]
+		for _, date := range changes.nearestTo(s.WorkDate) {
+			seconds := min(missingOf(results)-allowed, results[s.WorkDate].missing())
+			if seconds <= 0 {
+				break
+			}
+			day := changes[date].After
+			if seconds = min(seconds, day.WorkedRounded-secondsByDate(results)[date]); seconds > 0 {
+				s.Moved = append(s.Moved, Moved{
+					Date: date, Seconds: seconds, Banked: day.BankedRounded, Paid: day.Overtime(), WithWork: true, Worked: day.WorkedRounded - seconds,
+				})
+				results = a.findAfter(a.replaced(records), changes)
+			}
+		}
+	}
+}
+
+// removedWork returns the seconds that the changes have taken away, and not given to another date.
+func (all Changes) removedWork() (seconds int64) {
+	var redated int64
+	for date, c := range all {
+		if all.redates(date) {
+			redated += c.gainedWork()
+		} else {
+			seconds += max(-c.gainedWork(), 0)
+		}
+	}
+	return seconds + max(-redated, 0)
+}
+
+// nearestTo returns the changed dates in the order of their distance from one date.
+func (all Changes) nearestTo(origin attendance.Date) []attendance.Date {
+	distance := func(date attendance.Date) attendance.Date { return max(date-origin, origin-date) }
+	return slices.SortedFunc(maps.Keys(all), func(x, y attendance.Date) int { return cmp.Or(cmp.Compare(distance(x), distance(y)), cmp.Compare(x, y)) })
+}
+
+func missingOf(results map[attendance.Date]*found) (seconds int64) {
+	for _, f := range results {
+		seconds += f.missing()
+	}
+	return seconds
 }
 
 func secondsByDate(results map[attendance.Date]*found) map[attendance.Date]int64 {
@@ -131,9 +186,7 @@ func (t *tracer) followWeek(s *Settled) {
 // followWork explains the settled hours that have left with their work. If a row of shifts moves by a date each, only the date after
 // the last one gains hours, so any date of the row can have them. The nearest comes first, and new overtime before new regular work.
 func (t *tracer) followWork(s *Settled, missing int64) {
-	others := slices.DeleteFunc(slices.Sorted(maps.Keys(t.changes)), func(date attendance.Date) bool { return !t.changes.redates(date) })
-	distance := func(date attendance.Date) attendance.Date { return max(date-s.WorkDate, s.WorkDate-date) }
-	slices.SortStableFunc(others, func(x, y attendance.Date) int { return cmp.Compare(distance(x), distance(y)) })
+	others := slices.DeleteFunc(t.changes.nearestTo(s.WorkDate), func(date attendance.Date) bool { return !t.changes.redates(date) })
 	for _, anyWork := range []bool{false, true} {
 		for _, date := range others {
 			c := t.changes[date]

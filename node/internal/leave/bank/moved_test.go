@@ -52,7 +52,11 @@ func foldWithRandomRules(t *testing.T, dice *rand.Rand, timeline attendance.Time
 // Whatever date the new rules give to the work, each hour is either paid, or banked, or one that was taken, and nobody gets into debt.
 func TestNoRuleThatMovesWorkPaysSettledHoursAgain(t *testing.T) {
 	var followed int
-	for seed := range uint64(500) {
+	seeds := []uint64{15473} // two records compete for one date
+	for seed := range uint64(400) {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		timeline := randomShifts(dice)
 		days := foldWithRandomRules(t, dice, timeline, true)
@@ -66,7 +70,7 @@ func TestNoRuleThatMovesWorkPaysSettledHoursAgain(t *testing.T) {
 		earned := summary.Of(days...).BankedRounded
 		taken := min(earned, dice.Int64N(2*earned/3600+1)*3600)
 		account = account.With([]bank.Use{{Date: timeline.To + 1, Seconds: taken}})
-		for range 1 + dice.IntN(3) {
+		for range 3 + dice.IntN(4) {
 			next := foldWithRandomRules(t, dice, timeline, dice.IntN(3) == 0)
 			changes := make(bank.Changes)
 			for i := range days {

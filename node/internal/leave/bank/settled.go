@@ -91,7 +91,7 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 		earlier, exists := a.settledOn(date)
 		was := cmp.Or(results[date], new(found))
 
-		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: slices.Clone(earlier.Moved)}
+		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: was.stillMoved(earlier.Moved)}
 		if len(was.gone) == 0 {
 			s.Paid = day.WorkedRounded - day.BankedRounded - was.paid
 		}
@@ -110,7 +110,7 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 	for _, s := range a.Settled {
 		if !changes[s.WorkDate].withdraws() && slices.ContainsFunc(s.Dates(), mayMove) {
 			s.Date = max(s.Date, FirstOpen(s.WorkDate, a.Closed))
-			s.Moved = slices.Clone(s.Moved)
+			s.Moved = results[s.WorkDate].stillMoved(s.Moved)
 			list = append(list, s)
 		}
 	}
