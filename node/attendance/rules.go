@@ -56,6 +56,18 @@ func (r *Rules) VersionOn(d Date) int {
 	return version
 }
 
+// HasBank reports whether any version of the settings banks overtime.
+func (r *Rules) HasBank() bool {
+	return slices.ContainsFunc(r.settings, func(s settings) bool { return s.HasBank() })
+}
+
+// HasBank reports whether the company or one of its sites banks overtime.
+func (s *Settings) HasBank() bool {
+	banks := func(pay *PayRules) bool { return pay != nil && pay.OvertimeBank != nil }
+	siteBanks := func(site Site) bool { return banks(site.Pay) }
+	return banks(s.Pay) || (s.Workplace != nil && slices.ContainsFunc(s.Workplace.Sites, siteBanks))
+}
+
 // hasRules6 reports whether the corrections of the rules version 6 apply to a date.
 func (f *folding) hasRules6(d Date) bool { return f.rules.VersionOn(d) >= 6 }
 

@@ -28,7 +28,7 @@ const (
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
-	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && bank.Exists(s.RuleSet.Settings)
+	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && rules.HasBank()
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)

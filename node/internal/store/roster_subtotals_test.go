@@ -15,6 +15,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
+	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -28,6 +29,9 @@ func TestASubtotalNeverChangesABalance(t *testing.T) {
 	t.Parallel()
 	for seed := *subtotalFirst; seed < *subtotalFirst+*subtotalSeeds; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			if seed >= *subtotalFirst+2 {
+				longtest.SkipLanding(t, "the first two seeds make every change")
+			}
 			onEveryEngine(t, func(t *testing.T, s *testStore) {
 				s.longOnCockroach("it runs many transactions")
 				v := newVeterans(s, seed)

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
 // costsBetween returns the planned and the actual cost of the team bar, and what they leave out.
@@ -133,6 +135,7 @@ func TestCostsPriceOrNamePayoutsOfBalances(t *testing.T) {
 }
 
 func TestALargeCompanyGetsTheCostsOfAYear(t *testing.T) {
+	longtest.Skip(t, "it prices a year of 430 people")
 	t.Parallel()
 	s := newOwnedShop(t)
 	const people = 430

@@ -18,11 +18,7 @@ import (
 // Exists reports whether any version of a company's settings has a bank, for the company or for one of its sites. The accounts
 // then never end, because hours stay in them after the company has stopped banking.
 func Exists(versions []attendance.Settings) bool {
-	hasBank := func(pay *attendance.PayRules) bool { return pay != nil && pay.OvertimeBank != nil }
-	siteHasBank := func(site attendance.Site) bool { return hasBank(site.Pay) }
-	return slices.ContainsFunc(versions, func(s attendance.Settings) bool {
-		return hasBank(s.Pay) || (s.Workplace != nil && slices.ContainsFunc(s.Workplace.Sites, siteHasBank))
-	})
+	return slices.ContainsFunc(versions, func(s attendance.Settings) bool { return s.HasBank() })
 }
 
 // SetHolder gives an account the dates that follow from its holder's employment and sites, and from the company's settings.
