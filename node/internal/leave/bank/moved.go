@@ -128,7 +128,9 @@ func (all Changes) removedWork() (seconds int64) {
 // nearestTo returns the changed dates in the order of their distance from one date.
 func (all Changes) nearestTo(origin attendance.Date) []attendance.Date {
 	distance := func(date attendance.Date) attendance.Date { return max(date-origin, origin-date) }
-	return slices.SortedFunc(maps.Keys(all), func(x, y attendance.Date) int { return cmp.Or(cmp.Compare(distance(x), distance(y)), cmp.Compare(x, y)) })
+	return slices.SortedFunc(maps.Keys(all), func(x, y attendance.Date) int {
+		return cmp.Or(cmp.Compare(distance(x), distance(y)), cmp.Compare(x, y))
+	})
 }
 
 func missingOf(results map[attendance.Date]*found) (seconds int64) {
