@@ -80,18 +80,23 @@ func (c *Consumer) Run(ctx context.Context, out io.Writer) error {
 		if err != nil {
 			return err
 		}
-		for _, p := range books.Payments[paid:] {
-			quantity := fmt.Sprint(p.Seconds, " seconds")
-			if p.Days != 0 {
-				quantity = fmt.Sprint(p.Days, " days")
-			}
-			fmt.Fprintf(out, "change %d: %s gets %s of %s for %s\n", p.Change, p.Employee, quantity, p.Amount, p.Period)
-		}
-		for _, seq := range books.Unnamed[unnamed:] {
-			fmt.Fprintf(out, "change %d: nothing is paid to or taken from an erased employee; settle that by hand\n", seq)
-		}
+		report(out, books.Payments[paid:], books.Unnamed[unnamed:])
 	}
 	return nil
+}
+
+// report prints new payments, and the changes that concern an erased employee.
+func report(out io.Writer, payments []Payment, unnamed []int64) {
+	for _, p := range payments {
+		quantity := fmt.Sprint(p.Seconds, " seconds")
+		if p.Days != 0 {
+			quantity = fmt.Sprint(p.Days, " days")
+		}
+		fmt.Fprintf(out, "change %d: %s gets %s of %s for %s\n", p.Change, p.Employee, quantity, p.Amount, p.Period)
+	}
+	for _, seq := range unnamed {
+		fmt.Fprintf(out, "change %d: nothing is paid to or taken from an erased employee; settle that by hand\n", seq)
+	}
 }
 
 // ask returns the changes after a number, and waits for the next one if there is none.
