@@ -27,6 +27,8 @@ var (
 const (
 	// shortSeeds is how many of the seeds `make test` plays.
 	shortSeeds = 3
+	// landingSeeds is how many of them .ci/run plays where they use a node.
+	landingSeeds = 8
 	// seedsOfCI are the default seeds, all of which use a node.
 	seedsOfCI = 20
 )
@@ -74,6 +76,9 @@ func eachSeed(t *testing.T, env *testkit.Deployment, usesNode func(seed uint64) 
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			if seed-from >= shortSeeds {
 				longtest.Skip(t, "each company takes seconds")
+			}
+			if seed-from >= landingSeeds && usesNode(seed) {
+				longtest.SkipLanding(t, "it is one more company on a node")
 			}
 			t.Parallel()
 			r := run{t: t, seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), today: dateOf(now)}
