@@ -92,8 +92,11 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 		was := cmp.Or(results[date], new(found))
 
 		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: was.stillMoved(earlier.Moved)}
-		if len(was.gone) == 0 {
-			s.Paid = day.WorkedRounded - day.BankedRounded - was.paid
+		switch paid := day.WorkedRounded - day.BankedRounded - was.paid; {
+		case len(was.gone) == 0:
+			s.Paid = paid
+		case was.on[date] > 0:
+			s.Paid = min(s.Paid, paid) // removed hours that the date has regained must be found again
 		}
 		for _, b := range attendance.AddBanked(day.Banking, was.kept[date]) {
 			if timeOff := min(used[originOf(date, b)], b.TimeOffSeconds); timeOff > 0 {

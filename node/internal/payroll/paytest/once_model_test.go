@@ -198,6 +198,8 @@ func (y *workDate) change(fresh freshDay, used map[terms]float64, isClosed bool)
 		before := y.outcome()
 		if sumOf(before.gone) < fewSeconds {
 			y.paidBefore = sumOf(before.paid)
+		} else if regained := sumOf(y.settled) - sumOf(before.gone); regained > fewSeconds {
+			y.paidBefore = min(y.paidBefore, sumOf(before.paid))
 		}
 		y.settled = before.gone
 		for t, hours := range used {

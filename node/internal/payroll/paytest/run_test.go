@@ -21,7 +21,8 @@ import (
 
 var (
 	seeds = flag.String("seeds", "1-20", "the range of seeds, each of which is a company")
-	today = flag.String("today", time.Now().UTC().Format(time.DateOnly), "repeat the companies of a recent date")
+	// A company's date changes at its day boundary, which is 04:00.
+	today = flag.String("today", time.Now().UTC().Add(-4*time.Hour).Format(time.DateOnly), "repeat the companies of a recent date")
 )
 
 const (
