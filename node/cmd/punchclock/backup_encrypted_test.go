@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/seal"
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -126,7 +126,7 @@ func mustEncryptingMachine(t *testing.T) *encryptingMachine {
 	}
 	t.Cleanup(func() { must(db.Stop(context.Background())) })
 	live := db.URL("us-east")
-	_, err = store.Migrate(t.Context(), live, []string{"shop"}, slog.New(slog.DiscardHandler))
+	_, err = schematest.Migrate(t.Context(), live, []string{"shop"}, slog.New(slog.DiscardHandler))
 	must(err)
 	_, err = runOnDatabase(t, live, "company", "create", "shop", "--name=Shop", "--home-region=shop", "--time-zone=UTC")
 	must(err)

@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/executable"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -47,7 +48,7 @@ func TestBackupsOfOneMachine(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = db.Stop(context.Background()) }) // the test has passed or failed
 	live := db.URL("us-east")
-	if _, err := store.Migrate(ctx, live, []string{"shop"}, slog.New(slog.DiscardHandler)); err != nil {
+	if _, err := schematest.Migrate(ctx, live, []string{"shop"}, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 	run(ctx, []string{"company", "create", "shop", "--name=Shop", "--home-region=shop", "--time-zone=UTC", "--database-url=" + live})
@@ -303,7 +304,7 @@ func TestTheBackupFindsThePrimary(t *testing.T) {
 	}
 	migrate := func(database string) store.Migrations {
 		t.Helper()
-		done, err := store.Migrate(t.Context(), "postgres://shop@"+primary.Addr+"/"+database+"?sslmode=disable", []string{"shop"}, slog.New(slog.DiscardHandler))
+		done, err := schematest.Migrate(t.Context(), "postgres://shop@"+primary.Addr+"/"+database+"?sslmode=disable", []string{"shop"}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)
 		}

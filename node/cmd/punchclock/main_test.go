@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -49,7 +50,7 @@ func TestScripts(t *testing.T) {
 			ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 			defer cancel()
 			regions := []string{"us-east", "eu-west", "ap-south"}
-			server, err := testdb.Open(ctx, e.Name, regions, store.Migrate)
+			server, err := testdb.Open(ctx, e.Name, regions, schematest.Migrate)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -136,7 +137,7 @@ func startDurable(t *testing.T, regions []string) (*cluster.Database, error) {
 		return nil, err
 	}
 	t.Cleanup(func() { _ = db.Stop(context.Background()) }) // the scripts have passed or failed
-	_, err = store.Migrate(t.Context(), db.URL(regions[0]), regions, slog.New(slog.DiscardHandler))
+	_, err = schematest.Migrate(t.Context(), db.URL(regions[0]), regions, slog.New(slog.DiscardHandler))
 	return db, err
 }
 

@@ -23,6 +23,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/install/firstrun"
 	"github.com/punchclock/punchclock/node/internal/install/pgbackup"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/executable"
@@ -54,7 +55,7 @@ func mustInstalledDatabase(t *testing.T) installedDatabase {
 	remote, err := url.Parse(db.remoteURL)
 	mustDo(t, err)
 	db.socketURL = fmt.Sprintf("postgres://%s@%s?host=%s&port=%s", remote.User.Username(), remote.Path, sockets, remote.Port())
-	done, err := store.Migrate(t.Context(), db.socketURL, []string{"shop"}, slog.New(slog.DiscardHandler))
+	done, err := schematest.Migrate(t.Context(), db.socketURL, []string{"shop"}, slog.New(slog.DiscardHandler))
 	mustDo(t, err)
 	db.newest = done.Version
 	if run(t.Context(), []string{"company", "create", "shop", "--name=Shop", "--home-region=shop", "--time-zone=UTC", "--database-url=" + db.remoteURL}) != 0 {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -21,7 +21,7 @@ func TestReadsFromFollowersSayHowOldTheyAre(t *testing.T) {
 	const lag = 2 * time.Second
 	s := &shop{tb: t, id: "acme"}
 	ctx := sqlrelay.With(context.Background(), sqlrelay.Config{Cockroach: true, OldReads: lag})
-	server, err := testdb.Open(ctx, cluster.Postgres, []string{testHome}, store.Migrate)
+	server, err := testdb.Open(ctx, cluster.Postgres, []string{testHome}, schematest.Migrate)
 	s.must(err)
 	t.Cleanup(func() { s.must(server.Close(ctx)) })
 	migrated, err := server.Migrated(ctx, testHome)

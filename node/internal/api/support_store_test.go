@@ -26,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -68,7 +69,7 @@ func (m closingDatabase) Run() int {
 }
 
 func startDatabase(ctx context.Context) (err error) {
-	if database.server, err = testdb.Open(ctx, cluster.Postgres, []string{testHome}, store.Migrate); err != nil {
+	if database.server, err = testdb.Open(ctx, cluster.Postgres, []string{testHome}, schematest.Migrate); err != nil {
 		return err
 	}
 	migrated, err := database.server.Migrated(ctx, testHome)

@@ -259,3 +259,8 @@ func mustParse(tb testing.TB, dsn string) *pgx.ConnConfig {
 	}
 	return cfg
 }
+
+// Migrate is schematest.Migrate, which this package cannot import.
+func Migrate(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
+	return Migration{URL: url, Regions: regions, Log: log}.Run(ctx)
+}

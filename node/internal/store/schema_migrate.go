@@ -26,14 +26,14 @@ import (
 //go:embed schema
 var schemas embed.FS
 
-// Migrations says what Migrate did.
+// Migrations says what a migration did.
 type Migrations struct {
 	Engine  Engine
 	Applied []string // file names in order; empty when the schema was up to date
 	Version int64    // version of the schema
-	Newer   bool     // a newer release made the schema, so Migrate changed nothing
+	Newer   bool     // a newer release made the schema, so a migration changed nothing
 	Regions []string // regions of the database
-	// Restored is when Migrate found that the database was restored from a backup, such as 2026-11-28T09:12:00Z. It is empty
+	// Restored is when a migration found that the database was restored from a backup, such as 2026-11-28T09:12:00Z. It is empty
 	// once an operator has confirmed that all companies are there.
 	Restored string
 	// TakenOver lists other applications' tables that a release up to 0.6 has given to the migrator. Only their administrator
@@ -41,17 +41,12 @@ type Migrations struct {
 	TakenOver []string
 }
 
-// Migrate brings the schema up to date and adds the named regions to the database. The first region becomes the primary
-// one. Without names the database must have regions already. Migrate can be repeated, and can run twice at the same
+// Migration brings the schema up to date and adds the named regions to the database. The first region becomes the primary
+// one. Without names the database must have regions already. It can be repeated, and can run twice at the same
 // time. It changes nothing when a newer release has migrated the database. It gives up if one migration takes more than
 // 30 minutes. On CockroachDB it returns only when follower reads see the result.
 // The first run needs an administrator, who creates the roles and gives the database to the migrator. Later the
 // migrator may run it. The first run refuses a database that has another application's tables.
-func Migrate(ctx context.Context, url string, regions []string, log *slog.Logger) (Migrations, error) {
-	return Migration{URL: url, Regions: regions, Log: log}.Run(ctx)
-}
-
-// Migration is Migrate with the choices that only some callers make.
 type Migration struct {
 	URL     string
 	Regions []string
@@ -64,7 +59,7 @@ type Migration struct {
 	NodesStopped bool
 }
 
-// Run carries out the migration, as Migrate describes.
+// Run carries out the migration.
 func (m Migration) Run(ctx context.Context) (Migrations, error) {
 	for _, r := range m.Regions {
 		if _, err := region.ParseName(r); err != nil {
@@ -109,7 +104,7 @@ func isConcurrentDDL(err error) bool {
 	return ok && slices.Contains(concurrentDDLCodes, pg.Code)
 }
 
-// migrateConnectTimeout lets Migrate go on to the next host when one is frozen or cut off.
+// migrateConnectTimeout lets a migration go on to the next host when one is frozen or cut off.
 const migrateConnectTimeout = 15 * time.Second
 
 func (m Migration) once(whole context.Context, found *origin) (done Migrations, err error) {

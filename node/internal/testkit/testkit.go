@@ -22,6 +22,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/seal/sealing"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/sqlrelay"
@@ -101,7 +102,7 @@ func OpenServer(ctx context.Context, regions []string) (*testdb.Server, error) {
 	if len(engines) == 0 {
 		return nil, errors.New("no database engine was found: run scripts/setup database")
 	}
-	return testdb.Open(ctx, engines[0].Name, regions, store.Migrate)
+	return testdb.Open(ctx, engines[0].Name, regions, schematest.Migrate)
 }
 
 func (d *Deployment) makeFolder(server *testdb.Server) error {

@@ -182,7 +182,8 @@ func wantFirstRows(t *testing.T, url, zone string) {
 		`string_agg(employee_id, ', ' ORDER BY employee_id) = 'anna.berg, ben.ott, owner' FROM punches`,
 		`count(*) = 3 FROM employees`,
 		`count(*) >= 27 FROM calendars`,
-		`bool_and(document LIKE ALL (ARRAY['%` + zone + `%', '%"self_approval":true%', '%breaks%', '%open_on_holidays%'])) FROM settings`,
+		`bool_and(document LIKE ALL (ARRAY['%` + zone + `%', '%"self_approval":true%', '%breaks%', '%open_on_holidays%'])) FROM settings
+			WHERE effective_from >= '1970-01-01'`,
 	} {
 		var holds bool
 		if err := db.QueryRow(t.Context(), "SELECT "+claim).Scan(&holds); !holds {

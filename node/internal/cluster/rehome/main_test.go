@@ -19,6 +19,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -49,7 +50,7 @@ func testMain(m *testing.M) int {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
 	for _, engine := range cluster.Engines() {
-		server, err := testdb.Open(ctx, engine.Name, append(regions[:3:3], fourth), store.Migrate)
+		server, err := testdb.Open(ctx, engine.Name, append(regions[:3:3], fourth), schematest.Migrate)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			return 1

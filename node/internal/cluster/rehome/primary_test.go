@@ -18,6 +18,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -42,7 +43,7 @@ func TestThePrimaryRegionIsLost(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = server.Stop(context.Background()) }) // one server is dead already
 	log := slog.New(slog.DiscardHandler)
-	if _, err := store.Migrate(ctx, server.URL(lost), regions, log); err != nil {
+	if _, err := schematest.Migrate(ctx, server.URL(lost), regions, log); err != nil {
 		t.Fatal(err)
 	}
 	if err := server.WaitReplicated(ctx); err != nil {

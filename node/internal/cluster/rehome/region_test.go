@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
@@ -28,7 +29,7 @@ func (s *testStore) mustOwnDatabase() *testStore {
 	}
 	s.exec(create)
 	url := s.server.URLOf(name, regions[0])
-	if _, err := store.Migrate(s.ctx, url, regions, discard); err != nil {
+	if _, err := schematest.Migrate(s.ctx, url, regions, discard); err != nil {
 		s.t.Fatal(err)
 	}
 	return mustOpen(s.t, s.server, url)

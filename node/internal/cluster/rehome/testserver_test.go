@@ -19,7 +19,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/cluster/rehome"
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 	"github.com/punchclock/punchclock/node/punch"
@@ -124,7 +124,7 @@ func mustForeignStore(t *testing.T, server testserver.TestServer) *testStore {
 		}
 	}
 	dsn.Path = "clock"
-	if _, err := store.Migrate(ctx, dsn.String(), regions, discard); err != nil {
+	if _, err := schematest.Migrate(ctx, dsn.String(), regions, discard); err != nil {
 		t.Fatal(err)
 	}
 	return mustOpen(t, nil, dsn.String())

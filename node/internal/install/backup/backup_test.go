@@ -13,7 +13,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
@@ -48,7 +48,7 @@ func mustOpen(ctx context.Context, t *testing.T, url string) *Cluster {
 
 func mustMigrate(ctx context.Context, t *testing.T, url string) {
 	t.Helper()
-	if _, err := store.Migrate(ctx, url, []string{"us-east"}, slog.New(slog.DiscardHandler)); err != nil {
+	if _, err := schematest.Migrate(ctx, url, []string{"us-east"}, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -149,7 +149,7 @@ func TestAClusterIsLostAndRestored(t *testing.T) {
 	if _, err := c.Restore(ctx, &from, Plan{}, say); !errors.Is(err, ErrExists) {
 		t.Errorf("a restore over live companies: %v, want %v", err, ErrExists)
 	}
-	if done, err := store.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler)); err != nil || done.Restored == "" {
+	if done, err := schematest.Migrate(ctx, url, nil, slog.New(slog.DiscardHandler)); err != nil || done.Restored == "" {
 		t.Errorf("migrate takes the restored database for complete: %+v, %v", done, err)
 	}
 	counts, err := c.count(ctx, "clock", time.Time{})

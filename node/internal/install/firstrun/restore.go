@@ -252,7 +252,7 @@ func (d Dump) loaded(ctx context.Context, conn *pgx.Conn) (ours bool, err error)
 
 // replay runs the dump's SQL on conn. pg_restore is used only to translate the archive into SQL, because on a connection
 // of its own it could not share our transaction, and would need the URL's hosts, certificates and password in libpq's
-// terms. The dump's owners are dropped, so the tables belong to the administrator, which is how Migrate detects the
+// terms. The dump's owners are dropped, so the tables belong to the administrator, which is how a migration detects the
 // restore.
 func (d Dump) replay(ctx context.Context, conn *pgx.Conn) error {
 	cmd, err := d.pgRestore(ctx, "--no-owner", "--no-privileges", "--no-tablespaces", "--file=-")

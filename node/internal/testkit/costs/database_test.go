@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/sqlrelay"
 )
@@ -27,7 +27,7 @@ func startDatabase(t *testing.T) *cluster.Database {
 	execute(t, admin, `ALTER SYSTEM SET autovacuum = off`)
 	check(t, database.Restart(ctx, cluster.AllRegions))
 
-	_, err = store.Migrate(ctx, database.URL(home), []string{home}, slog.New(slog.DiscardHandler))
+	_, err = schematest.Migrate(ctx, database.URL(home), []string{home}, slog.New(slog.DiscardHandler))
 	check(t, err)
 	execute(t, connect(t, database.URL(home)), `CREATE EXTENSION pg_stat_statements`)
 	return database

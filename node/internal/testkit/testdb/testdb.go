@@ -32,7 +32,7 @@ type Server struct {
 }
 
 // Open returns the server that the test run shares, or else starts a server of the engine. CockroachDB gets one process
-// in each of the regions. migrate is always store.Migrate, which this package cannot import because the tests of store
+// in each of the regions. migrate is always a store.Migration, which this package cannot import because the tests of store
 // import this package. The caller must Close the server.
 func Open[Result any](
 	ctx context.Context, engine string, regions []string,

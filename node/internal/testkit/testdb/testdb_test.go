@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/testkit/schematest"
 	"github.com/punchclock/punchclock/node/internal/testkit/testdb"
 	"github.com/punchclock/punchclock/node/lab/cluster"
 	"github.com/punchclock/punchclock/node/lab/longtest"
@@ -45,7 +46,7 @@ func TestPackagesShareOneServerAndOneMigration(t *testing.T) {
 	var migrations atomic.Int64
 	migrate := func(ctx context.Context, url string, regions []string, log *slog.Logger) (store.Migrations, error) {
 		migrations.Add(1)
-		return store.Migrate(ctx, url, regions, log)
+		return schematest.Migrate(ctx, url, regions, log)
 	}
 	copies := make([]*cluster.Database, 3)
 	var packages sync.WaitGroup
@@ -75,7 +76,7 @@ func TestPackagesShareOneServerAndOneMigration(t *testing.T) {
 		t.Errorf("another package sees %s of the first one's rows", got)
 	}
 
-	_, err = store.Migrate(t.Context(), run.URL(""), []string{"eu-west"}, slog.New(slog.DiscardHandler))
+	_, err = schematest.Migrate(t.Context(), run.URL(""), []string{"eu-west"}, slog.New(slog.DiscardHandler))
 	must(t, err)
 	const ownersAndRights = `SELECT concat_ws(' ', datdba::regrole, datacl, (SELECT string_agg(concat_ws(' ', relname, relowner::regrole, relacl), ', '
 		ORDER BY relname) FROM pg_class WHERE relnamespace = 'public'::regnamespace)) FROM pg_database WHERE datname = current_database()`
