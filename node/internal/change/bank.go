@@ -54,7 +54,7 @@ func (d *decision) isUnsettled() bool {
 // keep settled hours from being paid again before that.
 func (d *decision) checkRerating() error {
 	if d.isUnsettled() && d.plan.Upgrades == nil && d.firstRerating() < d.today {
-		return upgrade.Previous.Check(upgrade.PayLists)
+		return upgrade.Withheld("a company that banks overtime can change the overtime rules, work dates, holidays and sites of past dates")
 	}
 	return nil
 }

@@ -31,7 +31,8 @@ var OfficeLife = []routes.Step{
 
 	// The banked hours expire in this period, so its closing pays them out.
 	{Caller: "owner", Request: "PUT /v1/periods/expiry", Body: `{"from":"{-20}","to":"{-10}","closed":true,"accept_incomplete":true}`},
-	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{-5}","zone":"UTC",
+	// Other overtime rules for past dates would have to wait while a node of the previous release runs.
+	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{1}","zone":"UTC",
 		"workplace":{"sites":[{"site":"soho","name":"Soho"}]},
 		"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":2}]}}`},
 	{Caller: "owner", Request: "PUT /v1/periods/expiry", Body: `{"from":"{-20}","to":"{-10}","closed":false}`},
