@@ -81,7 +81,7 @@ func (all Changes) Unsettling() []attendance.Date {
 // settles nothing, because it is not paid yet. A record without hours stays, because the offsets that closed runs have paid for it
 // must be taken back.
 func (a *Account) Settle(changes Changes) (list []Settled) {
-	used := a.replay(attendance.MaxDate, attendance.MaxDate).used
+	used := a.withTimeOffOf(changes).replay(attendance.MaxDate, attendance.MaxDate).used
 	results := a.findBefore(a.Settled, changes)
 	for _, date := range changes.Unsettling() {
 		if !changes[date].withdraws() {
@@ -123,6 +123,21 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 	}
 	a.follow(list, changes)
 	return list
+}
+
+// withTimeOffOf returns a copy of the account in which the changed dates take the time off that they have now. One fold can both
+// withdraw hours and make time off count again, as when a holiday is moved.
+func (a *Account) withTimeOffOf(changes Changes) *Account {
+	var uses []Use
+	for date, c := range changes {
+		uses = append(uses, Use{date, c.After.TimeOffTaken()})
+	}
+	for _, m := range slices.Concat(a.days, a.adjustments) {
+		if _, changed := changes[m.date]; changed {
+			uses = append(uses, Use{m.date, -m.taken})
+		}
+	}
+	return a.With(uses)
 }
 
 // SettleStored is Settle for changes that the account has already, because an earlier release has stored them as adjustments.

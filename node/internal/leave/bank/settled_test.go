@@ -186,3 +186,20 @@ func TestSettledHoursFollowOvertimeToOtherDatesOfItsWeek(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeOffThatOneFoldRestoresHasUsedItsHours(t *testing.T) {
+	banked := dayWith(8, hoursAt{4, 2, 1})
+	paid := summary.Of(dayWith(8, hoursAt{4, 2, 0}))
+	var away summary.Summary
+	away.AbsenceTotals = []attendance.AbsenceTotal{{Kind: attendance.BankedOvertime, Seconds: 3 * 3600}}
+	account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}}
+	document, err := json.Marshal(banked)
+	if err != nil || account.AddDay(firstDate, document) != nil {
+		t.Fatal(err)
+	}
+	// A holiday moves from the date of the time off to that of the work.
+	records := account.Settle(bank.Changes{firstDate: {Before: summary.Of(banked), After: paid}, firstDate + 1: {After: away}})
+	if len(records) != 1 || records[0].Hours[0].RoundedSeconds != 3*3600 {
+		t.Errorf("got the records %+v, want one with three hours", records)
+	}
+}
