@@ -92,7 +92,8 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 		was := cmp.Or(results[date], new(found))
 
 		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: was.stillMoved(earlier.Moved)}
-		switch paid := day.WorkedRounded - day.BankedRounded - was.paid; {
+		paid := day.WorkedRounded - day.BankedRounded - was.paid
+		switch {
 		case len(was.gone) == 0:
 			s.Paid = paid
 		case was.on[date] > 0:
