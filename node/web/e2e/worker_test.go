@@ -48,21 +48,12 @@ func TestAPhoneChecksItsWorkerOnceIn24Hours(t *testing.T) {
 	}
 }
 
-// TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced starts with the last release whose page is checked on every visit. It
-// then upgrades and rolls back within a day, in which the browser's own rule would not make the current page check.
+// TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced starts with the last release whose page is checked on every visit.
 func TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced(t *testing.T) {
 	longtest.SkipLanding(t, "it runs an earlier release than the last")
 	const previous = "8b0c2b5" // release 0.5
-	root := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
-	if root == "" {
-		t.Skip("PUNCHCLOCK_LAB_RELEASES is not set: run make compat")
-	}
+	release := filepath.Join(releaseFolder(t, previous), "bin", "punchclock")
 	t.Parallel()
-	release := filepath.Join(root, previous, "bin", "punchclock")
-	today, err := cluster.Build(t.Context(), t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
 	w := releaseWorld(t, release)
 	phone := newCommuter(t, w)
 	var at time.Duration
@@ -71,19 +62,52 @@ func TestReleaseChecksItsWorkerOnEveryVisitAndIsReplaced(t *testing.T) {
 		phone.awaitCheck(at)
 		p.quit()
 	}
+	phone.followUpgrade(w, at)
+}
 
-	w.upgrade(t, today)
-	phone.visitUntilReplaced(at + time.Hour)
-	p := phone.open(at + 2*time.Hour)
+// TestReleaseReplacesTheWorkerAfterARollback upgrades and rolls back within a day, in which the browser's own rule would not make
+// the current page check. Only the last release can run on today's database.
+func TestReleaseReplacesTheWorkerAfterARollback(t *testing.T) {
+	longtest.SkipLanding(t, "it starts a browser for each visit")
+	last, err := cluster.LastRelease(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	folder := releaseFolder(t, last)
+	release := filepath.Join(folder, "bin", "punchclock")
+	t.Parallel()
+	w := releaseWorld(t, release)
+	phone := newCommuter(t, w)
+	phone.followUpgrade(w, 0)
+
+	w.replaceNode(t, release)
+	phone.visitUntilReplaced(4 * time.Hour)
+	phone.open(5 * time.Hour).runsPageOf(filepath.Join(folder, "src", "node", "web"))
+}
+
+func releaseFolder(t *testing.T, commit string) string {
+	t.Helper()
+	root := os.Getenv("PUNCHCLOCK_LAB_RELEASES")
+	if root == "" {
+		t.Skip("PUNCHCLOCK_LAB_RELEASES is not set: run make compat")
+	}
+	return filepath.Join(root, commit)
+}
+
+// followUpgrade upgrades the node, and visits it for three hours from a time on. The last visit makes no check.
+func (c *commuter) followUpgrade(w *world, at time.Duration) {
+	c.t.Helper()
+	today, err := cluster.Build(c.t.Context(), c.t.TempDir())
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	w.upgrade(c.t, today)
+	c.visitUntilReplaced(at + time.Hour)
+	p := c.open(at + 2*time.Hour)
 	p.runsPageOf("..")
 	p.finishChecks()
 	p.quit()
-	phone.visit(at+3*time.Hour, 0)
-
-	w.replaceNode(t, release)
-	phone.visitUntilReplaced(at + 4*time.Hour)
-	p = phone.open(at + 5*time.Hour)
-	p.runsPageOf(filepath.Join(root, previous, "src", "node", "web"))
+	c.visit(at+3*time.Hour, 0)
 }
 
 // deployments stands for a balancer whose nodes serve different versions of the pages. It passes the API on to a real
