@@ -17,6 +17,7 @@ var OfficeLife = []routes.Step{
 		Body: `{"id":"{new}","employee":"anna","op":"add","kind":"in","at":"{-45}T08:00:00Z","reason":"From the list"}`},
 	{Caller: "owner", Request: "POST /v1/corrections",
 		Body: `{"id":"{new}","employee":"anna","op":"add","kind":"out","at":"{-45}T16:00:00Z","reason":"From the list"}`},
+	{Caller: "owner", Request: "POST /v1/roster/absences", Body: `[{"employee":"anna","date":"{-40}","kind":"banked_overtime"}]`},
 
 	{Caller: "owner", Request: "GET /v1/overtime-bank"},
 	{Caller: "owner", Request: "GET /v1/overtime-bank"},
@@ -31,6 +32,11 @@ var OfficeLife = []routes.Step{
 
 	// The banked hours expire in this period, so its closing pays them out.
 	{Caller: "owner", Request: "PUT /v1/periods/expiry", Body: `{"from":"{-20}","to":"{-10}","closed":true,"accept_incomplete":true}`},
+	// This shortens the day whose hours the run has paid out, which settles them.
+	{Caller: "owner", Request: "POST /v1/corrections",
+		Body: `{"id":"{new}","employee":"anna","op":"add","kind":"out","at":"{-45}T15:00:00Z","reason":"Left earlier"}`},
+	{Caller: "owner", Request: "GET /v1/totals?fresh=1&from={-45}&to={-45}"},
+	{Caller: "owner", Request: "GET /v1/overtime-bank?employee=anna"},
 	// Other overtime rules for past dates would have to wait while a node of the previous release runs.
 	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{1}","zone":"UTC",
 		"workplace":{"sites":[{"site":"soho","name":"Soho"}]},
