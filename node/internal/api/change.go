@@ -40,7 +40,7 @@ func (a *API) answerApplied(c *call, how roster.Change, what change.Change) (rep
 // applyToTimesheet makes a change to corrections or periods, as the caller. seen is change.Request.Seen.
 func (a *API) applyToTimesheet(c *call, home, seen string, what change.Change) (*change.Plan, error) {
 	request := &change.Request{
-		Company: c.caller.Company, By: c.by(), Home: region.Name(home), Seen: seen, StatesAsked: c.statesAsked,
+		Company: c.caller.Company, By: c.by(), Home: region.Name(home), Seen: seen, Settle: c.settleBriefly, StatesAsked: c.statesAsked,
 	}
 	return a.store.Apply(c.ctx, request, what)
 }

@@ -3,12 +3,11 @@ package change
 import (
 	"cmp"
 	"encoding/json/v2"
-	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
-	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -35,74 +34,29 @@ func EntersBank(c Change) []string {
 	return nil
 }
 
-// TakeBankedHours returns, in order, the people for whom the plan books time off for overtime.
-func (p *Plan) TakeBankedHours() (employees []string) {
-	for _, c := range p.Absences {
-		if c.New != nil && c.New.Kind == attendance.BankedOvertime {
-			employees = append(employees, c.Key.Employee)
-		}
-	}
-	slices.Sort(employees)
-	return slices.Compact(employees)
+// Banking is what the store must know about a plan, so that the company's bank pays no hour twice. It is zero without a bank.
+type Banking struct {
+	// Past has the plan's refolds that reach a date which has begun. They can re-rate banked hours.
+	Past []fold.Span
+	// Unsettled says that the company records no settled hours yet.
+	Unsettled bool
 }
 
-func (d *decision) isUnsettled() bool {
-	return bank.IsUnsettled(d.stored.versions(), d.stored.Upgrades.Rules)
-}
-
-// checkRerating withholds other rules for past overtime until the company has the newest rules, because its folds do not
-// keep settled hours from being paid again before that.
-func (d *decision) checkRerating() error {
-	if d.isUnsettled() && d.plan.Upgrades == nil && d.firstRerating() < d.today {
-		return upgrade.Withheld("a company that banks overtime can change the overtime rules, work dates, holidays and sites of past dates")
+func (d *decision) banking() (b Banking) {
+	if !bank.Exists(d.stored.versions()) {
+		return b
 	}
-	return nil
-}
-
-// firstRerating returns the first date from which the plan changes the bank, the tiers or the work dates of the company, a site or a
-// pattern, a holiday, or somebody's site.
-func (d *decision) firstRerating() attendance.Date {
-	from := attendance.MaxDate
-	for _, c := range d.plan.Settings {
-		if c.New != nil && !sameOvertime(d.stored.settingsOn(c.Key), c.New) {
-			from = min(from, c.Key)
+	b.Unsettled = bank.IsUnsettled(d.stored.versions(), d.stored.Upgrades.Rules)
+	// An upgrade and the reopening of a period fold dates again without changing their records.
+	if d.plan.Upgrades != nil || d.plan.Period.Reopened {
+		return b
+	}
+	for _, span := range d.plan.Refold {
+		if span.From <= attendance.DateOf(d.stored.Now.In(d.zone)) {
+			b.Past = append(b.Past, span)
 		}
 	}
-	for _, c := range d.plan.Holidays {
-		from = min(from, c.Key.Date)
-	}
-	for _, c := range d.plan.People {
-		if c.Old == nil || c.New == nil {
-			continue
-		}
-		for _, p := range slices.Concat(c.Old.Postings, c.New.Postings) {
-			if attendance.PostingOn(c.Old.Postings, p.From).Site != attendance.PostingOn(c.New.Postings, p.From).Site {
-				from = min(from, p.From)
-			}
-		}
-	}
-	before := inEffect(d.stored.Schedules)
-	for _, c := range d.plan.Schedules {
-		earlier := before(c.Key)
-		old := cmp.Or(c.Old, earlier)
-		if old != nil && c.New != nil && (!slices.Equal(old.OvertimeTiers, c.New.OvertimeTiers) || !same(old.DayBoundary, c.New.DayBoundary)) {
-			from = min(from, c.Key.Date)
-		}
-	}
-	return from
-}
-
-// sameOvertime reports whether two versions of the settings date, pay and bank overtime alike at all sites of the older one.
-func sameOvertime(old, next *attendance.Settings) bool {
-	sites := []attendance.Site{{}}
-	if old.Workplace != nil {
-		sites = append(sites, old.Workplace.Sites...)
-	}
-	return old.WorkDate == next.WorkDate && old.DayBoundary == next.DayBoundary && !slices.ContainsFunc(sites, func(site attendance.Site) bool {
-		was := cmp.Or(old.At(site.ID).Pay, new(attendance.PayRules))
-		is := cmp.Or(next.At(site.ID).Pay, new(attendance.PayRules))
-		return !same(was.OvertimeBank, is.OvertimeBank) || !slices.Equal(was.OvertimeTiers, is.OvertimeTiers)
-	})
+	return b
 }
 
 // followBank offers time off for overtime when a company's settings gain their first bank.

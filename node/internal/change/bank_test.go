@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,10 +21,9 @@ func bankingSettings(from attendance.Date, ratio float64) attendance.Settings {
 
 // rebuildByCommand imports a version of the settings into a company that has banked overtime for 100 days, and returns the
 // refusal, if there is one.
-func rebuildByCommand(s attendance.Settings, record upgrade.Record) error {
+func rebuildByCommand(s attendance.Settings) error {
 	f := shop()
 	f.Settings[today-100] = bankingSettings(today-100, 1)
-	f.Upgrades = record
 
 	request := &Request{By: operator.By, Today: today, Rebuild: true}
 	plan, err := Decide(request, f, Settings{s})
@@ -43,21 +41,9 @@ func wantConflictAt(t *testing.T, err error, field string) {
 	}
 }
 
-func TestPastOvertimeIsReratedOnlyOnceTheVersionHasRisen(t *testing.T) {
-	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.Record{}); punch.CodeOf(err) != punch.Upgrading {
-		t.Errorf("beside the previous release: got %v, want the code upgrading", err)
-	}
-	if err := rebuildByCommand(bankingSettings(today, 2), upgrade.Record{}); err != nil {
-		t.Errorf("another ratio from today: %v", err)
-	}
-	if err := rebuildByCommand(bankingSettings(today-50, 2), upgrade.NewRecord()); err != nil {
-		t.Errorf("after the version has risen: %v", err)
-	}
-}
-
 func TestACommandCannotRemoveTheLastBank(t *testing.T) {
-	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0), upgrade.NewRecord()), "pay.overtime_bank")
-	if err := rebuildByCommand(bankingSettings(today, 0), upgrade.NewRecord()); err != nil {
+	wantConflictAt(t, rebuildByCommand(bankingSettings(today-100, 0)), "pay.overtime_bank")
+	if err := rebuildByCommand(bankingSettings(today, 0)); err != nil {
 		t.Errorf("a later version without a bank: %v", err)
 	}
 }

@@ -22,7 +22,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
@@ -77,8 +76,6 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	n.Owner = (action == rights.WriteRoster || action == rights.MakeCorrection) && !r.By.Governs()
 	switch c := c.(type) {
 	case Correction:
-		// Otherwise only self_approval matters, and a program is nobody's self.
-		n.WithoutSettings = r.By.Person() == "" && !correction.RequestsOvertime(&c.Correction)
 		if r.By.Reach(rights.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
 		} else if r.Seen != "" {
@@ -87,7 +84,6 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	case ImportParts:
 		n.OpenRequestsOf = new(r.By.Person()) // Only the corrections of her own days become requests.
 	case CorrectionDecision:
-		n.WithoutSettings = r.By.Person() == ""
 		n.Corrected = r.By.Reach(rights.DecideRequest) == auth.Team
 	}
 	return n, err
@@ -206,9 +202,7 @@ func (d *decision) run(c Change) (err error) {
 		return err
 	}
 	d.derive()
-	if err := d.checkRerating(); err != nil {
-		return err
-	}
+	d.plan.Banking = d.banking()
 
 	// A change that alters nothing succeeds whatever If-Match says, so that a retry does not fail on the version that its
 	// first attempt has replaced.

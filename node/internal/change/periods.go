@@ -38,8 +38,6 @@ type PeriodResult struct {
 	Reopened     bool
 	// Closes says that this change closes the period, so that the store must freeze what it pays.
 	Closes bool
-	// Unsettled says that the company has a bank, but records no settled hours yet.
-	Unsettled bool
 	// QueueWasEmpty says that before this change, no fold was queued that could alter the period's days.
 	QueueWasEmpty bool
 }
@@ -76,7 +74,6 @@ func (p Period) decide(d *decision) error {
 	p.ChangedAt = d.stored.Now
 	result.Period = p.Period
 	result.Closes = p.Closed
-	result.Unsettled = d.isUnsettled()
 	d.next.Periods[p.Name] = p.Period
 	return nil
 }

@@ -62,7 +62,8 @@ type Plan struct {
 	// What follows from the changed records.
 
 	Refold  map[string]fold.Span // the dates to fold again, by employee; the empty id means everyone
-	Demoted []string             // rehired people, who lose every role but employee
+	Banking Banking
+	Demoted []string // rehired people, who lose every role but employee
 	Notices []rota.Notice
 	Edited  []string // people whose coming shifts were changed without a draft
 	Feed    []FeedChange

@@ -28,7 +28,7 @@ const (
 func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
-	s.banks = rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && rules.HasBank()
+	s.banks = s.banks || (rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && rules.HasBank())
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)
@@ -44,7 +44,20 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 			}
 		}
 	}
+	s.putOff(&out, now)
 	return out, nil
+}
+
+// BankChanges returns, by employee, how a fold of exactly the sheet's dates would change the stored days.
+func (s *Sheet) BankChanges(now time.Time) (map[string]bank.Changes, error) {
+	rules, err := attendance.NewRules(*s.RuleSet)
+	if err != nil {
+		return nil, err
+	}
+	s.exact = true
+	s.banks = true
+	out, err := derive(s, rules, now)
+	return out.Changes, err
 }
 
 // checkZoneTable refuses to fold a day that was stored with a newer time zone table, unless the digest of its rules proves

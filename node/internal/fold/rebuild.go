@@ -130,7 +130,7 @@ func (r Rebuild) fold(ctx context.Context, store Store, employees []string, p *P
 	}
 	for work := range r.transactions(employees) {
 		began := time.Now()
-		o, err := foldOnce(ctx, store, r.Home, work, purpose{exact: true}, r.Clock())
+		o, err := foldOnce(ctx, store, r.Home, work, purpose{exact: true, fillOnly: &Span{From: r.From, To: r.To}}, r.Clock())
 		if err != nil {
 			return err
 		}
@@ -195,7 +195,7 @@ func FoldStale(ctx context.Context, store Store, home region.Name, work Work) er
 	return err
 }
 
-// foldOnce folds work in one transaction and returns what it wrote.
+// foldOnce folds work in one transaction, apart from the people whom that puts off, and returns what it wrote.
 func foldOnce(ctx context.Context, store Store, home region.Name, work Work, why purpose, now time.Time) (o Outcome, err error) {
 	var wrong error
 	skipped, err := store.Fold(ctx, home, []Work{work}, func(string) string { return "" }, func(sheets []Sheet) []Outcome {
@@ -222,7 +222,8 @@ func foldOnce(ctx context.Context, store Store, home region.Name, work Work, why
 	case len(skipped) > 0:
 		return o, ErrMoving
 	}
-	return o, nil
+	err = foldWider(ctx, store, home, &o, work.Fill, why, now)
+	return o, err
 }
 
 // Explain explains one date of the employee in a sheet's first row. The day is folded afresh, so it is what would be

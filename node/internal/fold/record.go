@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 )
 
@@ -48,8 +49,10 @@ type Sheet struct {
 	// Adjusted holds the document of the latest adjustment of a day that has one.
 	Adjusted map[DayKey]string
 	Periods  []payperiod.Period
-	rules    *attendance.Rules // compiled, during a fold
-	banks    bool              // the fold must note its changes for the bank, which the previous release cannot
+	// Queued has the refolds that wait for these employees or for everyone. Only a fold of a company with a bank needs them.
+	Queued []checked.Doubt
+	rules  *attendance.Rules // compiled, during a fold
+	banks  bool              // the fold must note its changes for the bank, which the previous release cannot
 	purpose
 }
 

@@ -44,9 +44,9 @@ type SettleStore interface {
 	Facts(ctx context.Context, q checked.Query) (checked.Facts, error)
 	// SaveNotes gives up soon if it has to wait.
 	SaveNotes(ctx context.Context, home, company string, notes checked.Notes) error
-	// LookWithPending is like Look, and also returns the refolds that are queued for these employees or for everyone.
+	// LookWithPending is like Look, and also reads Sheet.Queued.
 	// neighbours says that few other people lie between their ids, which allows a cheaper read.
-	LookWithPending(ctx context.Context, home string, work Work, neighbours bool) (Sheet, []checked.Doubt, error)
+	LookWithPending(ctx context.Context, home string, work Work, neighbours bool) (Sheet, error)
 	// FlexitimeAccounts and Periods tell which earlier days a balance includes.
 	FlexitimeAccounts(ctx context.Context, home string, q ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error)
 	Periods(ctx context.Context, home region.Name, company string) ([]payperiod.Period, error)
@@ -204,7 +204,7 @@ func (s *settling) work(employees []string, from, to attendance.Date) Work {
 // returns the settlement's past days that are still waiting for a later time, because a source may have reported since.
 func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, error) {
 	from, to := s.inputDates()
-	sheet, pending, err := s.store.LookWithPending(ctx, string(s.Home), s.work(employees, from, to), s.neighbours)
+	sheet, err := s.store.LookWithPending(ctx, string(s.Home), s.work(employees, from, to), s.neighbours)
 	if err != nil {
 		return nil, err
 	}
@@ -227,7 +227,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 	}
 	sheet.purpose = s.purpose()
 	now := s.clock()
-	spans := append(stale(&sheet, rules, now), s.pendingSpans(&sheet, employees, pending)...)
+	spans := append(stale(&sheet, rules, now), s.pendingSpans(&sheet, employees)...)
 	settings := sheet.RuleSet.Settings
 	current := today(&attendance.Day{Zone: settings[len(settings)-1].Zone}, now)
 	for key, stored := range sheet.Days {
@@ -241,7 +241,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 
 // pendingSpans returns the part of the queued refolds that can change what the settlement's dates pay. Digests would not show
 // all of it, because a changed date need not have a row. The refolds stay queued, for the sweep to do the rest.
-func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []checked.Doubt) (spans []Span) {
+func (s *settling) pendingSpans(sheet *Sheet, employees []string) (spans []Span) {
 	today := attendance.DateOf(s.clock().UTC())
 	banks := bank.Exists(sheet.RuleSet.Settings)
 	first := s.From
@@ -249,13 +249,14 @@ func (s *settling) pendingSpans(sheet *Sheet, employees []string, pending []chec
 	for first > today-emptyBack && sheet.closed(first-1) {
 		first--
 	}
-	for _, p := range pending {
+	for _, p := range sheet.Queued {
 		from := max(p.From, first-affectedForward)
 		to := min(p.To, s.To+affectedBack, today+ahead)
 		if banks {
-			// Settled hours can only follow overtime to dates that are folded together with their own.
-			from = min(from, max(p.From, today-emptyBack))
-			to = min(p.To, today+ahead)
+			// An account depends on all of a person's dates.
+			earliest, latest := queuedDates(p, today)
+			from = min(from, earliest)
+			to = latest
 		}
 		concerned := []string{p.Employee}
 		if p.Employee == "" {

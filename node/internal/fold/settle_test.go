@@ -28,10 +28,10 @@ func (*modelStore) Facts(context.Context, checked.Query) (checked.Facts, error) 
 
 func (*modelStore) SaveNotes(context.Context, string, string, checked.Notes) error { return nil }
 
-func (m *modelStore) LookWithPending(ctx context.Context, home string, work Work, _ bool) (Sheet, []checked.Doubt, error) {
+func (m *modelStore) LookWithPending(ctx context.Context, home string, work Work, _ bool) (Sheet, error) {
 	rows, err := m.Pending(ctx, region.Name(home), []string{work.Company}, math.MaxInt32)
 	if err != nil {
-		return Sheet{}, nil, err
+		return Sheet{}, err
 	}
 	var pending []checked.Doubt
 	for _, p := range rows {
@@ -40,7 +40,8 @@ func (m *modelStore) LookWithPending(ctx context.Context, home string, work Work
 		}
 	}
 	sheet, err := m.Look(ctx, region.Name(home), work, func(string) string { return "" })
-	return sheet, pending, err
+	sheet.Queued = pending
+	return sheet, err
 }
 
 func (*modelStore) FlexitimeAccounts(context.Context, string, ledger.FlexitimeQuery) ([]ledger.FlexitimeBalance, error) {
@@ -191,7 +192,8 @@ func TestAPersonsChangedDatesAreFoldedTogether(t *testing.T) {
 
 	s := settling{From: today - 40, To: today - 30, clock: today.Time}
 	sheet := &Sheet{RuleSet: &attendance.RuleSet{Settings: []attendance.Settings{{Pay: &attendance.PayRules{OvertimeBank: &attendance.OvertimeBank{Months: 1}}}}}}
-	if got := s.pendingSpans(sheet, employees[:1], []checked.Doubt{{From: today - 300, To: today}}); !slices.Equal(got, spans[:1]) {
+	sheet.Queued = []checked.Doubt{{From: today - 300, To: today}}
+	if got := s.pendingSpans(sheet, employees[:1]); !slices.Equal(got, spans[:1]) {
 		t.Errorf("in a company with a bank, a settlement takes %v of the queued refold %v", got, spans[0])
 	}
 }

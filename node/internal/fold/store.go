@@ -86,6 +86,8 @@ type Outcome struct {
 	// Changes has the days that change, by employee, if any day of the sheet has to do with banked overtime. The store settles the hours
 	// that these changes take from the bank before it writes the rest.
 	Changes map[string]bank.Changes
+	// Wider has the people for whom the fold writes nothing, because more of their dates must be folded together; see putOff.
+	Wider []Span
 }
 
 // Touched is the fold metadata in a day's row, which is updated when a fold leaves the document as it is.

@@ -20,6 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/plumbing/routine"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
@@ -110,6 +111,9 @@ func (m *modelStore) sheet(w Work, known RulesVersions) Sheet {
 	}
 	for key, list := range c.adjusted {
 		s.Adjusted[key] = list[len(list)-1]
+	}
+	for _, p := range c.pending {
+		s.Queued = append(s.Queued, checked.Doubt{Employee: p.Employee, From: p.From, To: p.To})
 	}
 	for _, span := range w.Spans {
 		e := cmp.Or(c.employees[span.Employee], new(modelEmployee))

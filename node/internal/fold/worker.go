@@ -151,7 +151,7 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 	now := f.deps.Clock()
 	began := time.Now()
 	skipped, err := f.deps.Store.Fold(ctx, w.home, workOf(touches, attendance.DateOf(now.UTC())), held.version, func(sheets []Sheet) []Outcome {
-		result = folded{rules: held, see: see, missed: make(map[missedDay]time.Time), causes: make(map[string]error)}
+		result = folded{rules: held, see: see, missed: make(map[missedDay]time.Time), causes: make(map[string]error), purposes: make(map[string]purpose)}
 		return f.deriveAll(ctx, sheets, now, &result)
 	})
 	f.metrics.chunk.Record(ctx, time.Since(began).Seconds())
@@ -159,6 +159,12 @@ func (w *worker) foldAnd(ctx context.Context, touches []touch, see func(*Sheet, 
 		return nil, err
 	}
 
+	for i := range result.outcomes {
+		o := &result.outcomes[i]
+		if err := foldWider(ctx, f.deps.Store, w.home, o, false, result.purposes[o.Company], now); err != nil {
+			return nil, err
+		}
+	}
 	if result.underived != nil {
 		w.underived.Add(1)
 	}
@@ -186,8 +192,9 @@ type folded struct {
 	missed    map[missedDay]time.Time
 	rules     heldRules
 	see       func(*Sheet, storedrules.Compiled)
-	underived error            // why a company has no outcome
-	causes    map[string]error // the same for each such company
+	underived error              // why a company has no outcome
+	causes    map[string]error   // the same for each such company
+	purposes  map[string]purpose // of the sheets whose outcomes have put people off
 }
 
 // affectedBack and affectedForward are how many days before and after its UTC date a punch can change a day. They are the
@@ -252,8 +259,11 @@ func (f *Folder) deriveAll(ctx context.Context, sheets []Sheet, now time.Time, r
 }
 
 // note records the days whose punches differ from those of the stored day, so that report can count repairs. Any other
-// day has changed because of its rules or the passing of time.
+// day has changed because of its rules or the passing of time. It also keeps what foldWider needs of the sheet.
 func (f *folded) note(s *Sheet, o *Outcome) {
+	if len(o.Wider) > 0 {
+		f.purposes[o.Company] = s.purpose
+	}
 	newest := make(map[string]time.Time, len(s.Rows))
 	for i := range s.Rows {
 		newest[s.Rows[i].Employee] = s.Rows[i].NewestPunch

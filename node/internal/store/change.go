@@ -7,18 +7,23 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-// Apply decides and stores a change, in one transaction under the company's lock. In one transaction it takes the company's
+// Apply decides and stores a change. In one transaction it takes the company's
 // lock, loads the facts that the change needs, lets package change decide, and writes the plan with its entries for the feed
 // and the audit log. The lock keeps the facts valid until the commit, at the price that a company's changes and folds run
 // one at a time. A dry run returns the plan without writing it, and shows it to r.Observe.
+//
+// If the plan can re-rate banked hours that somebody uses, that transaction writes nothing. Her days are then brought up to date,
+// and the change is decided again.
 //
 // While the company moves to another region, the error is Unavailable.
 func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
@@ -29,35 +34,55 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
-	if err := db.foldQueued(ctx, r, change.EntersBank(c)); err != nil {
+	if err := db.foldFirst(ctx, r, change.EntersBank(c), attendance.MaxDate); err != nil {
 		return nil, err
 	}
+	var users bankUsers
+	folded := false
 	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
 		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
 			return err
 		}
-		if plan.Period.Closes {
-			if err := db.freeze(ctx, v, plan); err != nil {
-				return err
-			}
-		}
-		if err := v.queueFeed(lock, plan.Feed); err != nil {
+		if users, err = v.bankUsersOf(ctx, plan.Banking.Past); err != nil || (len(users.employees) > 0 && !folded) {
 			return err
 		}
-		return db.writePlan(ctx, v, r.By, plan)
+		return db.storePlan(ctx, v, lock, r.By, plan, users)
 	}
 	l := controlLane
 	if needs.Closing != nil {
 		l = backgroundLane // a closing reads all days of its period, which takes a large company longer than the other lane allows
 	}
 	err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
+	if err == nil && len(users.employees) > 0 {
+		if err := db.foldFirst(ctx, r, users.employees, users.From); err != nil {
+			return nil, err
+		}
+		folded = true
+		if plan.Banking.Unsettled && len(users.employees) > bank.PageSize {
+			l = backgroundLane // so does checkUsedHours
+		}
+		err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
+	}
 	if err == nil && r.DryRun && r.Observe != nil {
 		r.Observe(plan)
 	}
-	if err == nil && !r.DryRun {
-		_ = db.foldQueued(ctx, r, plan.TakeBankedHours()) // the change is stored, and the sweep folds what this leaves
-	}
 	return plan, err
+}
+
+// storePlan writes a plan with its entries for the feed, and with the lists of a run that it closes.
+func (db *DB) storePlan(ctx context.Context, v *companyView, lock sheetLock, by access.Actor, plan *change.Plan, users bankUsers) error {
+	if plan.Period.Closes {
+		if err := db.freeze(ctx, v, plan); err != nil {
+			return err
+		}
+	}
+	if err := v.queueFeed(lock, plan.Feed); err != nil {
+		return err
+	}
+	if err := db.writePlan(ctx, v, by, plan); err != nil || !plan.Banking.Unsettled {
+		return err
+	}
+	return db.checkUsedHours(ctx, v, users)
 }
 
 // permitChange asks the table of states for a change that no route has asked it for, such as a command's.

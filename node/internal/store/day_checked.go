@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json/v2"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -156,15 +157,6 @@ func (v *companyView) queueDoubts(q checked.Query, periods *[]payperiod.Period, 
 	})
 }
 
-func appendDoubts(doubts *[]checked.Doubt, q *pgx.QueuedQuery) {
-	var employee string
-	var from, to time.Time
-	forEach(q, []any{&employee, &from, &to}, func() error {
-		*doubts = append(*doubts, checked.Doubt{Employee: employee, From: dateOf(from), To: dateOf(to)})
-		return nil
-	})
-}
-
 // queueDisplaced finds the dates to which corrections move punches of other dates. Such a punch may arrive after its
 // correction, and is then counted under the date in its id.
 func (v *companyView) queueDisplaced(inputs checked.Dates, f *checked.Facts) {
@@ -212,20 +204,47 @@ func (p Present) SaveNotes(ctx context.Context, home, company string, notes chec
 	})
 }
 
-const pendingOfSQL = `SELECT p.employee_id, p.from_date, p.to_date
+const pendingOfSQL = `SELECT p.company_id, p.employee_id, p.from_date, p.to_date
 ` + spansSQL + `
 JOIN pending AS p
     ON p.crdb_region = $1::text::crdb_internal_region AND p.company_id = u.company_id AND p.employee_id = u.employee_id`
 
 // LookWithPending implements fold.SettleStore.
-func (p Present) LookWithPending(
-	ctx context.Context, home string, work fold.Work, neighbours bool,
-) (fold.Sheet, []checked.Doubt, error) {
-	var pending []checked.Doubt
+func (p Present) LookWithPending(ctx context.Context, home string, work fold.Work, neighbours bool) (fold.Sheet, error) {
 	load := loadInputs(func(string) string { return "" })
-	load.pending = &pending
+	load.pending = true
 	load.allPeriods = false // the loader adds them if it finds a refold
 	load.neighbours = neighbours
-	sheet, err := p.readSheet(ctx, region.Name(home), work, load, true)
-	return sheet, pending, err
+	return p.readSheet(ctx, region.Name(home), work, load, true)
+}
+
+// queuePending reads Sheet.Queued for the companies that wanted chooses.
+func (l *sheetLoader) queuePending(b *pgx.Batch, wanted func(*fold.Sheet) bool) {
+	var companies, employees []string
+	for i := range l.sheets {
+		if s := &l.sheets[i]; wanted(s) {
+			own := []string{""}
+			for j := range s.Rows {
+				own = append(own, s.Rows[j].Employee)
+			}
+			employees = append(employees, distinct(own)...)
+			companies = append(companies, slices.Repeat([]string{s.Company}, len(employees)-len(companies))...)
+		}
+	}
+	if len(companies) == 0 {
+		return
+	}
+	var k employeeKey
+	var from, to time.Time
+	l.queue(b, pendingOfSQL, []any{companies, employees}, []any{&k.company, &k.employee, &from, &to}, func() error {
+		s := l.byName[k.company]
+		s.Queued = append(s.Queued, checked.Doubt{Employee: k.employee, From: dateOf(from), To: dateOf(to)})
+		return nil
+	})
+}
+
+// mayBank is false if the cached rules prove that a sheet's company has no bank, so that its folds need not read Sheet.Queued.
+func (l *sheetLoader) mayBank(s *fold.Sheet) bool {
+	cached := l.db.rules.Get(s.Company)
+	return cached.Version != s.RulesVersion || cached.Rules.HasBank()
 }

@@ -85,7 +85,9 @@ func (db *DB) Fold(
 		for c, lock := range locks {
 			epochs[c] = lock.epoch
 		}
-		sheets, err := db.loadSheets(ctx, pipelineOf(tx), home, here, epochs, loadAll(known))
+		load := loadAll(known)
+		load.pendingOfBanks = true
+		sheets, err := db.loadSheets(ctx, pipelineOf(tx), home, here, epochs, load)
 		if err != nil {
 			return err
 		}

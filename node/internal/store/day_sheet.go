@@ -12,7 +12,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
-	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/fold/refold"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/seal"
@@ -37,8 +36,9 @@ type loading struct {
 	// neighbours says that the spans are consecutive people of one company, so that their punches are cheaper to read as
 	// a range. It does not change the result.
 	neighbours bool
-	// pending is set by a settlement, and receives the refolds that are queued for the people of its one company.
-	pending *[]checked.Doubt
+	// pending is set by a settlement, and reads the refolds that are queued for the people of its one company. pendingOfBanks is
+	// set by a fold, and reads them only for companies that may have a bank.
+	pending, pendingOfBanks bool
 	// allCorrections reads the employees' corrections of all dates, instead of searching for those that can affect the spans.
 	allCorrections bool
 	// allPeriods also reads the periods that end before the spans. A settlement needs them if a refold is queued, because
@@ -267,8 +267,8 @@ func (l *sheetLoader) readRoster(ctx context.Context, tx pgx.Tx) error {
 		company = append(company, c)
 		employee = append(employee, "")
 	}
-	if l.load.pending != nil {
-		appendDoubts(l.load.pending, b.Queue(l.db.byKey(pendingOfSQL), string(l.home), company, employee))
+	if l.load.pending {
+		l.queuePending(&b, func(*fold.Sheet) bool { return true })
 	}
 	l.queueCorrections(&b, company, employee)
 	return tx.SendBatch(ctx, &b).Close()
@@ -396,7 +396,10 @@ func (l *sheetLoader) readPunches(ctx context.Context, tx *dbconn.Tx) error {
 		return tx.Flush(ctx)
 	}
 	l.queueDays(&b)
-	if l.load.pending != nil && len(*l.load.pending) > 0 {
+	if l.load.pendingOfBanks {
+		l.queuePending(&b, l.mayBank)
+	}
+	if l.load.pending && len(l.sheets[0].Queued) > 0 {
 		l.queuePeriods(&b, []string{l.work[0].Company}, attendance.MinDate, l.first-1)
 	}
 	tx.QueueBatch(&b)

@@ -88,7 +88,7 @@ func TestARangeReadsThePunchesThatLookupsRead(t *testing.T) {
 			}
 		}
 		for _, neighbours := range []bool{false, true} {
-			sheet, _, err := Present{s.DB}.LookWithPending(s.ctx, "eu-west", work, neighbours)
+			sheet, err := Present{s.DB}.LookWithPending(s.ctx, "eu-west", work, neighbours)
 			s.must(err)
 			for _, row := range sheet.Rows {
 				if len(row.Punches) != 1 || row.Punches[0].Place == (punch.Place{}) {

@@ -22,7 +22,7 @@ const frozenAtOnce = 8000
 func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) error {
 	p := &plan.Period.Period
 	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
-	if plan.Period.Unsettled {
+	if plan.Banking.Unsettled {
 		if err := db.checkPaidOnce(ctx, v, p.From, p.To); err != nil {
 			return err
 		}

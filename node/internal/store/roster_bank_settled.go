@@ -18,7 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
-	"github.com/punchclock/punchclock/region"
 )
 
 // This file stores and reads the settled hours of banked overtime, which package bank explains. Every change of a day passes through
@@ -135,23 +134,6 @@ func (db *DB) settledBy(
 
 func (v *companyView) saveSettled(records settledRecords) error {
 	return v.saveDocuments(records, func(key fold.DayKey) (string, string) { return key.Employee, bankSettled + key.Date.String() })
-}
-
-// foldQueued folds the changes that are queued for people who use banked hours. Otherwise a later change could reach a day before
-// the hours that it had banked were ever stored, and so before they could be settled.
-func (db *DB) foldQueued(ctx context.Context, r *change.Request, employees []string) error {
-	if len(employees) == 0 {
-		return nil
-	}
-	return db.withHome(ctx, r.Company, func(home region.Name) error {
-		today := dateOf(time.Now())
-		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today}
-		if r.Settle == nil {
-			return days.Run(ctx, Present{db})
-		}
-		r.Settle(days)
-		return nil
-	})
 }
 
 // BookedBanks implements effect.Store.

@@ -137,6 +137,12 @@ func TestTimeOffFromBeforeTheBankIsNotCharged(t *testing.T) {
 	s.wantBank("with an hour off before the bank and one on its first date", 3)
 }
 
+// rushOrder is the approval of Ben's six hours on a day. Its source says whether they are paid or banked.
+func (s *Shop) rushOrder(day int, source string) object {
+	from := s.At(8, 0).AddDate(0, 0, day)
+	return object{"id": IDAt(time.Now()), "employee": "ben", "op": "note", "source": source, "reason": "A rush order", "from": from, "until": from.Add(6 * time.Hour)}
+}
+
 func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia")
@@ -146,21 +152,22 @@ func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 		zone, twiceAfterTwoHours, strings.ReplaceAll(banksHourForHour, `"ratio":1`, `"ratio":1,"on_request":true`))
 	s.given(rules)
 	s.enterWork("ben", -60, 6)
-	request := func(source string) {
-		from := s.At(8, 0).AddDate(0, 0, -60)
-		s.Post("/v1/corrections", object{"id": IDAt(time.Now()), "employee": "ben", "op": "note", "source": source, "reason": "A rush order", "from": from, "until": from.Add(6 * time.Hour)})
-	}
-	request("requested-time-off")
+	s.Post("/v1/corrections", s.rushOrder(-60, "requested-time-off"))
 	s.closeDays("work", -65, -41, true)
 	s.closeDays("expiry", -40, -21, true)
 
-	line, redating := s.request(strings.Replace(rules, `"pay":`, `"work_date":"end","pay":`, 1))
-	Call[object](s, s.Token, line, redating, 503)
+	line, notBanking := s.request(s.payRules(-70, twiceAfterTwoHours+","+banksNothing))
+	Call[object](s, s.Token, line, notBanking, 503)
 	Call[object](s, s.Token, "POST /v1/roster/employees?rebuild=1", object{"employee": "ben", "name": "BEN", "postings": s.DateIn(-70) + "/pays/"}, 503)
 	Call[object](s, s.Token, "POST /v1/roster/holidays?rebuild=1", object{"calendar": "local", "date": s.DateIn(-60), "name": "Forgotten"}, 503)
-	s.Post("/v1/roster/holidays", object{"calendar": "local", "date": s.DateIn(30), "name": "Coming"})
+	Call[object](s, s.Token, "POST /v1/corrections", s.rushOrder(-60, "requested-overtime"), 503)
+	s.Post("/v1/roster/holidays?rebuild=1", object{"calendar": "local", "date": s.DateIn(-59), "name": "Harmless"})
 
-	request("requested-overtime")
+	// A node of the previous release takes such an approval.
+	insertRows(s, `UPDATE corrections SET source = 'requested-overtime' WHERE company_id = $1 AND op = 'note'`)
+	insertRows(s, `INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
+		VALUES ($2::text::crdb_internal_region, $1, 'ben', $3::text::date, $3::text::date, gen_random_uuid(), now())
+		ON CONFLICT (crdb_region, company_id, employee_id) DO UPDATE SET mark = excluded.mark`, home, s.DateIn(-60))
 	Call[object](s, s.Token, fmt.Sprintf("GET /v1/payroll/export?format=csv&from=%s&to=%s", s.DateIn(-20), s.DateIn(-11)), nil, 503)
 	Call[object](s, s.Token, "PUT /v1/periods/twice", object{"from": s.DateIn(-20), "to": s.DateIn(-11), "closed": true, "accept_incomplete": true}, 503)
 	s.wantOvertime("ben", -10, 0, "")
@@ -173,6 +180,30 @@ func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 	s.wantOvertime("ben", -20, -11, "")
 	s.wantOvertime("ben", -40, -21, "2=4.00")
 	s.wantBank("after the upgrade", 0)
+}
+
+func TestUsedHoursOfAnOpenRunAreNotPaidDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
+	s := newShopBeforeTheRaise(t, "ben", "mia")
+	s.given(strings.Replace(s.payRules(-70, twiceAfterTwoHours+`,"overtime_bank":{"months":3,"working_days":{"ratio":1,"on_request":true}}`),
+		`"pay":`, `"outside_shift":{"overtime_requests":true},"pay":`, 1))
+	var clockOut string
+	for _, day := range []int{-10, -20} {
+		clockOut = s.enterWork("ben", day, 6)
+		s.Post("/v1/corrections", s.rushOrder(day, "requested-time-off"))
+	}
+	s.given("absences employee,kind,from,to ben,banked_overtime,<-5>,<-4>") // an hour each
+
+	dayOff := object{"changes": []object{{"employee": "ben", "date": s.DateIn(-20), "off": true}}}
+	Call[object](s, s.Token, "POST /v1/shifts?rebuild=1", dayOff, 503)
+	Call[object](s, s.Token, "POST /v1/corrections", s.rushOrder(-20, "requested-overtime"), 503)
+	s.wantBank("after both were refused", 6)
+
+	// Hours that nobody has used may still be paid, and a correction may still remove work.
+	s.Post("/v1/corrections", s.rushOrder(-10, "requested-overtime"))
+	s.Post("/v1/corrections", object{"id": IDAt(time.Now()), "employee": "ben", "op": "retime", "target": clockOut, "at": s.At(11, 0).AddDate(0, 0, -20), "reason": "Left early"})
+	s.wantOvertime("ben", -25, 0, "2=4.00 regular_hours=4.00")
+	s.wantBank("in the end", -1)
 }
 
 func TestAPreviewShowsWhatTheBankWouldPay(t *testing.T) {

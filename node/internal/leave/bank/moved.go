@@ -24,6 +24,9 @@ type Moved struct {
 	Worked   int64 `json:"worked_seconds,omitzero"`
 }
 
+// WeekReach is the most days between two dates that share their weekly overtime.
+const WeekReach attendance.Date = 6
+
 // stillMoved returns a record's moves without those to dates that its hours have left, because the overtime of such a date may have
 // been used since. Hours that a correction has removed keep all moves, because their work may be entered again.
 func (f *found) stillMoved(list []Moved) []Moved {
@@ -153,12 +156,11 @@ func secondsByDate(results map[attendance.Date]*found) map[attendance.Date]int64
 // followWeek explains the overtime that has become regular work. As far as other dates have lost work, the hours count as removed.
 // Otherwise the correction of a week would deduct used hours from pay. As far as other dates have gained overtime, they have moved.
 func (t *tracer) followWeek(s *Settled) {
-	const sameWeek = 6
 	own := t.changes[s.WorkDate]
 	regular := own.After.Regular() - own.Before.Regular()
 	var others []attendance.Date
 	var lost int64
-	for date := s.WorkDate - sameWeek; date <= s.WorkDate+sameWeek; date++ {
+	for date := s.WorkDate - WeekReach; date <= s.WorkDate+WeekReach; date++ {
 		if c, changed := t.changes[date]; changed && date != s.WorkDate {
 			others = append(others, date)
 			if !t.changes.redates(date) {

@@ -11,7 +11,7 @@ import (
 // Concerns reports whether a change of a date can alter the account.
 func (a *Account) Concerns(date attendance.Date, c *Change) bool {
 	if c.After.SamePay(&c.Before) {
-		return !slices.EqualFunc(c.was, c.is, func(x, y span) bool { return x.start.Equal(y.start) })
+		return !c.sameStarts()
 	}
 	isSettled := slices.ContainsFunc(a.Settled, func(s Settled) bool { return slices.Contains(s.Dates(), date) })
 	otherWork := c.After.WorkedRounded != c.Before.WorkedRounded || c.After.Regular() != c.Before.Regular()

@@ -76,6 +76,31 @@ func (all Changes) Unsettling() []attendance.Date {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(date attendance.Date) bool { return !all[date].withdraws() && !all.shifts(date) })
 }
 
+// Rerates reports whether the changes of the dates from first to last do more than add work, or may have taken work from beyond them.
+func (all Changes) Rerates(first, last attendance.Date) bool {
+	for date, c := range all {
+		atEdge := date == first || date == last
+		if c.withdraws() || c.gainedOvertime() < 0 || c.After.Regular() < c.Before.Regular() || (atEdge && !c.sameStarts()) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c Change) sameStarts() bool {
+	return slices.EqualFunc(c.was, c.is, func(x, y span) bool { return x.start.Equal(y.start) })
+}
+
+// UsedDates returns the first and the last work date whose hours are used up. If there are none, the first lies after the last.
+func (a *Account) UsedDates() (first, last attendance.Date) {
+	first, last = attendance.MaxDate, attendance.MinDate
+	for origin := range a.replay(attendance.MaxDate, attendance.MaxDate).used {
+		first = min(first, origin.Date)
+		last = max(last, origin.Date)
+	}
+	return first, last
+}
+
 // Settle returns the new records of the days from which some changes withdraw banked hours, and the records whose hours they move.
 // The account must still have the days as they were before, and all the time off that is booked. An expiry or a payout in an open run
 // settles nothing, because it is not paid yet. A record without hours stays, because the offsets that closed runs have paid for it

@@ -1,0 +1,86 @@
+package fold
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/region"
+)
+
+// Settled hours can only follow overtime to dates that are folded together with their own. So a fold that would store a part of what a
+// queued change does to somebody's overtime writes nothing for her, and a further transaction folds all of her queued dates.
+
+// queuedDates returns the dates that are folded for a queued refold in a company with a bank.
+func queuedDates(p checked.Doubt, today attendance.Date) (from, to attendance.Date) {
+	return max(p.From, today-emptyBack), min(p.To, today+ahead)
+}
+
+// putOff removes such people from an outcome, and lists their spans in Outcome.Wider.
+func (s *Sheet) putOff(out *Outcome, now time.Time) {
+	if len(s.Queued) == 0 {
+		return
+	}
+	rows := make(map[string][]*Row)
+	for i := range s.Rows {
+		rows[s.Rows[i].Employee] = append(rows[s.Rows[i].Employee], &s.Rows[i])
+	}
+	wider := make(map[string]bool)
+	for employee, changes := range out.Changes {
+		rerated := slices.ContainsFunc(rows[employee], func(r *Row) bool { return changes.Rerates(r.From, r.To) })
+		if span, isWider := s.withQueued(rows[employee], attendance.DateOf(now.UTC())); rerated && isWider {
+			wider[employee] = true
+			out.Wider = append(out.Wider, span)
+			delete(out.Changes, employee)
+		}
+	}
+	out.Days = slices.DeleteFunc(out.Days, func(d NewDay) bool { return wider[d.Employee] })
+	out.Adjustments = slices.DeleteFunc(out.Adjustments, func(a Adjustment) bool { return wider[a.Employee] })
+	for key := range out.Touched {
+		if wider[key.Employee] {
+			delete(out.Touched, key)
+		}
+	}
+}
+
+// withQueued returns the span of one person's rows and of her queued refolds, and whether any of those refolds lies beyond the rows.
+func (s *Sheet) withQueued(rows []*Row, today attendance.Date) (span Span, isWider bool) {
+	span = Span{rows[0].Employee, attendance.MaxDate, attendance.MinDate}
+	for _, r := range rows {
+		span.From = min(span.From, r.From)
+		span.To = max(span.To, r.To)
+	}
+	for _, p := range s.Queued {
+		from, to := queuedDates(p, today)
+		covers := func(r *Row) bool { return (r.From <= from || r.Cut) && to <= r.To }
+		if (p.Employee != "" && p.Employee != span.Employee) || from > to || slices.ContainsFunc(rows, covers) {
+			continue
+		}
+		reach := (&touch{from: from, to: to}).reach(today)
+		span.From = min(span.From, reach.From)
+		span.To = max(span.To, reach.To)
+		isWider = true
+	}
+	return span, isWider
+}
+
+// foldWider folds the people whom an outcome has put off, and adds what it writes to that outcome. They may have many dates each, so
+// it takes as few of them at a time as other large folds do.
+func foldWider(ctx context.Context, store Store, home region.Name, o *Outcome, fill bool, why purpose, now time.Time) error {
+	for len(o.Wider) > 0 {
+		n := 0
+		for dates := attendance.Date(0); n < len(o.Wider) && dates < mostDates; n++ {
+			dates += o.Wider[n].To - o.Wider[n].From + 1
+		}
+		more, err := foldOnce(ctx, store, home, Work{Company: o.Company, Spans: o.Wider[:n], Fill: fill}, why, now)
+		if err != nil {
+			return err
+		}
+		o.Wider = o.Wider[n:]
+		o.Days = append(o.Days, more.Days...)
+		o.Adjustments = append(o.Adjustments, more.Adjustments...)
+	}
+	return nil
+}

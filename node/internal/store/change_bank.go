@@ -1,0 +1,115 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
+	"github.com/punchclock/punchclock/region"
+)
+
+// This file has what a change does for the people whose banked hours it can re-rate after they have used them.
+
+// bankUsers are the people in some refolds who have time off, an entry or a payout in the bank, and the dates that those refolds can
+// change.
+type bankUsers struct {
+	employees []string
+	From, To  attendance.Date
+}
+
+// bankUsersSQL finds such people among those who meet a further condition.
+func bankUsersSQL(condition string) string {
+	return `SELECT t.employee_id FROM absences AS t WHERE HERE(t)` + condition + ` AND t.kind = '` + attendance.BankedOvertime + `'
+		UNION SELECT t.employee_id FROM employee_documents AS t WHERE HERE(t)` + condition + `
+			AND (` + isBankPaid + ` OR (` + isEntry + ` AND t.document LIKE '%` + attendance.BankedOvertime + `%'))`
+}
+
+func (v *companyView) bankUsersOf(ctx context.Context, refolds []fold.Span) (users bankUsers, err error) {
+	if len(refolds) == 0 {
+		return users, nil
+	}
+	users = bankUsers{From: attendance.MaxDate}
+	var employees []string
+	for _, span := range refolds {
+		employees = append(employees, span.Employee)
+		users.From = min(users.From, span.From-bank.WeekReach)
+		users.To = max(users.To, span.To+bank.WeekReach)
+	}
+	if slices.Contains(employees, "") {
+		users.employees, err = v.collect(ctx, pgx.RowTo[string], bankUsersSQL(``))
+	} else {
+		users.employees, err = v.collect(ctx, pgx.RowTo[string], bankUsersSQL(` AND `+ofEmployee), employees)
+	}
+	slices.Sort(users.employees)
+	return users, err
+}
+
+// foldFirst folds some people's queued changes, and their punches from a date on. Otherwise a change could reach a day before the hours
+// that it had banked were ever stored, and so before they could be settled.
+func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []string, since attendance.Date) error {
+	if len(employees) == 0 {
+		return nil
+	}
+	return db.withHome(ctx, r.Company, func(home region.Name) (err error) {
+		today := dateOf(time.Now())
+		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today}
+		if since < today {
+			if days.Since, err = db.FirstRecord(ctx, string(home), r.Company, max(since, today-bank.Reach)); err != nil {
+				return err
+			}
+		}
+		if r.Settle == nil {
+			return days.Run(ctx, Present{db})
+		}
+		r.Settle(days)
+		return nil
+	})
+}
+
+// checkUsedHours is for a company that records no settled hours yet. It folds the users' days in memory after a plan has been written,
+// and refuses that plan if they would pay used hours again.
+func (db *DB) checkUsedHours(ctx context.Context, v *companyView, users bankUsers) error {
+	now := time.Now()
+	q := bank.Query{Company: v.company, From: max(users.From, attendance.MinDate), To: attendance.MaxDate, Today: dateOf(now), Limit: bank.PageSize}
+	for q.Only = range slices.Chunk(users.employees, q.Limit) {
+		accounts, err := db.bookedBanks(ctx, v, q)
+		if err != nil {
+			return err
+		}
+		var spans []fold.Span
+		for _, a := range accounts {
+			first, last := a.UsedDates()
+			if first, last = max(first, users.From), min(last, users.To); first <= last {
+				spans = append(spans, fold.Span{Employee: a.Employee, From: first - bank.WeekReach, To: last + bank.WeekReach})
+			}
+		}
+		if len(spans) == 0 {
+			continue
+		}
+		sheet, err := db.loadUnlocked(ctx, v, spans)
+		if err != nil {
+			return err
+		}
+		changes, err := sheet.BankChanges(now)
+		if err != nil {
+			return err
+		}
+		for _, a := range accounts {
+			for _, s := range a.Settle(changes[a.Employee]) {
+				if s.PaysAgain(changes[a.Employee]) {
+					return upgrade.Withheld(fmt.Sprintf("the change would pay banked overtime again that %s has already taken or been paid for %s; "+
+						"it can be made", a.Employee, s.WorkDate))
+				}
+			}
+		}
+	}
+	return nil
+}

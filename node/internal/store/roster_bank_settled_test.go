@@ -1,0 +1,79 @@
+package store
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/punch"
+)
+
+// No queue and no sweep runs in these tests, so they decide in which order the dates are folded.
+
+const (
+	dailyTier  = `"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":2}]`
+	weeklyTier = `"overtime_tiers":[{"basis":"week","after_minutes":1920,"multiplier":2}]`
+	banking    = `"overtime_bank":{"months":12,"working_days":{"ratio":1},"rest_days":{"ratio":1}}`
+	notBanking = `"overtime_bank":{"months":12}`
+)
+
+// newBankWeek has Ben, whose shifts last eight hours, and who has taken one of them off in advance.
+func newBankWeek(api *tripsAPI, tiers string) *week {
+	w := newWeek(api, 0)
+	w.send("POST /v1/roster/schedules?rebuild=1", `[{"schedule":"plain","effective_from":"%s","cycle_start":"%[1]s","cycle":[{"start":"09:00","end":"17:00"}]}]`,
+		w.monday-21)
+	w.send("POST /v1/roster/employees?rebuild=1", `[{"employee":"ben","name":"x"}]`)
+	w.send("POST /v1/roster/assignments?rebuild=1", `[{"employee":"ben","schedule":"plain","from":"%s"}]`, w.monday-21)
+	w.payRules("", tiers, banking)
+	w.send("POST /v1/roster/absences?rebuild=1", `[{"employee":"ben","date":"%s","kind":"banked_overtime"}]`, w.monday+28)
+	return w
+}
+
+func (w *week) payRules(dating, tiers, bank string) {
+	w.send("POST /v1/roster/settings?rebuild=1", `{"effective_from":"%s","zone":"UTC",%s"pay":{%s,%s}}`, w.monday-21, dating, tiers, bank)
+}
+
+func (w *week) bensWork(from attendance.Date, days, begins, hours int) {
+	for d := from; d < from+attendance.Date(days); d++ {
+		w.punch("ben", punch.In, w.at(d, begins))
+		w.punch("ben", punch.Out, w.at(d, begins+hours))
+	}
+}
+
+func (w *week) wantNoDebt(when string) {
+	w.tb.Helper()
+	if body, _ := w.serve(w.request("owner", "GET /v1/overtime-bank?employee=ben", "")); !strings.Contains(body, `"balance_seconds":0,`) {
+		w.tb.Errorf("%s, Ben's account is %s, want the hours that he has taken off to cover each other", when, body)
+	}
+}
+
+func TestSettledHoursDoNotDependOnWhichDatesAreFoldedFirst(t *testing.T) {
+	onEveryEngine(t, func(_ *testing.T, s *testStore) {
+		api := newTripsAPI(s)
+		for first := range attendance.Date(5) {
+			w := newBankWeek(api, weeklyTier)
+			w.bensWork(w.monday, 4, 8, 10)
+			w.wantNoDebt("at first")
+			w.payRules("", dailyTier, banking)
+			s.rebuild(w.id, w.monday+first, w.monday+first)
+			w.wantNoDebt(fmt.Sprintf("after a daily rule has reached day %d first", first))
+
+			w = newBankWeek(api, dailyTier)
+			w.bensWork(w.monday, 4, 20, 10)
+			w.wantNoDebt("at first")
+			w.payRules(`"work_date":"end",`, dailyTier, notBanking)
+			s.rebuild(w.id, w.monday+first, w.monday+first)
+			w.wantNoDebt(fmt.Sprintf("after other work dates have reached day %d first", first))
+		}
+	})
+}
+
+func TestHoursThatWaitForTheirFirstFoldAreSettled(t *testing.T) {
+	onEveryEngine(t, func(_ *testing.T, s *testStore) {
+		w := newBankWeek(newTripsAPI(s), dailyTier)
+		w.bensWork(w.monday, 4, 8, 10)
+		w.payRules("", dailyTier, notBanking)
+		w.wantNoDebt("after the bank has stopped")
+	})
+}
