@@ -105,7 +105,7 @@ func (c *call) importParts() ([]undo.Part, error) {
 func (a *API) applyCorrections(c *call, corrections change.Change) (plan *change.Plan, err error) {
 	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) (err error) {
 		request := &change.Request{
-			Company: c.caller.Company, By: c.by(), Home: region.Name(home), StatesAsked: c.statesAsked,
+			Company: c.caller.Company, By: c.by(), Home: region.Name(home), Settle: c.settleBriefly, StatesAsked: c.statesAsked,
 		}
 		if plan, err = a.store.Apply(c.ctx, request, corrections); err != nil {
 			return err

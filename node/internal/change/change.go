@@ -63,6 +63,9 @@ type Request struct {
 	Observe func(*Plan)
 	// Settle brings days up to date in a node, where that must give way to punches. If it is nil, the store folds them at once.
 	Settle func(fold.Settlement)
+	// FoldedFirst, unless it is nil, collects the people whose days the store has brought up to date before a change. The batches of an
+	// import share it, so that this happens once.
+	FoldedFirst map[string]bool
 	// StatesAsked says that a route has already asked the table of states whether the company may make this change, which
 	// spares the store a statement. Every other caller must leave it false, so that the store asks.
 	StatesAsked bool

@@ -29,6 +29,7 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 	out := Outcome{Company: s.Company}
 	s.rules = rules
 	s.banks = s.banks || (rules.VersionOn(attendance.MaxDate) >= upgrade.NewestRules && rules.HasBank())
+	skipped := make(map[string]bool)
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		days := attendance.Fold(row.Timeline, rules, now)
@@ -41,10 +42,12 @@ func derive(s *Sheet, rules *attendance.Rules, now time.Time) (Outcome, error) {
 			}
 			if s.exact || row.Cut || !s.leftToItsOwnFold(row, &days[j], now) {
 				s.place(&out, row, &days[j], now)
+			} else {
+				skipped[row.Employee] = true
 			}
 		}
 	}
-	s.putOff(&out, now)
+	s.putOff(&out, skipped, now)
 	return out, nil
 }
 

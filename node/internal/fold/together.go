@@ -2,11 +2,13 @@ package fold
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold/checked"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -18,30 +20,49 @@ func queuedDates(p checked.Doubt, today attendance.Date) (from, to attendance.Da
 	return max(p.From, today-emptyBack), min(p.To, today+ahead)
 }
 
-// putOff removes such people from an outcome, and lists their spans in Outcome.Wider.
-func (s *Sheet) putOff(out *Outcome, now time.Time) {
+// putOff removes such people from an outcome, and lists their spans in Outcome.Wider. skipped has those of whom the fold has left a
+// date to another fold, which may hide where their new work has come from.
+func (s *Sheet) putOff(out *Outcome, skipped map[string]bool, now time.Time) {
 	if len(s.Queued) == 0 {
 		return
 	}
+	today := attendance.DateOf(now.UTC())
 	rows := make(map[string][]*Row)
 	for i := range s.Rows {
-		rows[s.Rows[i].Employee] = append(rows[s.Rows[i].Employee], &s.Rows[i])
+		if r := &s.Rows[i]; r.To >= today-emptyBack && r.From <= today+ahead { // a wrong clock must not make a span of decades
+			rows[r.Employee] = append(rows[r.Employee], r)
+		}
 	}
-	wider := make(map[string]bool)
-	for employee, changes := range out.Changes {
-		rerated := slices.ContainsFunc(rows[employee], func(r *Row) bool { return changes.Rerates(r.From, r.To) })
-		if span, isWider := s.withQueued(rows[employee], attendance.DateOf(now.UTC())); rerated && isWider {
-			wider[employee] = true
+	wider := make(map[string]Span)
+	for employee, own := range rows {
+		changes := out.Changes[employee]
+		rerates := func(r *Row) bool {
+			if r.To >= today+ahead {
+				return changes.Rerates(r.From, attendance.MaxDate) // no work lies beyond
+			}
+			return changes.Rerates(r.From, r.To)
+		}
+		if len(changes) == 0 || (!skipped[employee] && !slices.ContainsFunc(own, rerates)) {
+			continue
+		}
+		if span, isWider := s.withQueued(own, today); isWider {
+			wider[employee] = span
 			out.Wider = append(out.Wider, span)
-			delete(out.Changes, employee)
 		}
 	}
-	out.Days = slices.DeleteFunc(out.Days, func(d NewDay) bool { return wider[d.Employee] })
-	out.Adjustments = slices.DeleteFunc(out.Adjustments, func(a Adjustment) bool { return wider[a.Employee] })
-	for key := range out.Touched {
-		if wider[key.Employee] {
-			delete(out.Touched, key)
-		}
+	out.drop(func(key DayKey) bool {
+		span, found := wider[key.Employee]
+		return found && span.From <= key.Date && key.Date <= span.To
+	})
+}
+
+// drop removes all that an outcome would write for some days.
+func (o *Outcome) drop(isDropped func(DayKey) bool) {
+	o.Days = slices.DeleteFunc(o.Days, func(d NewDay) bool { return isDropped(DayKey{d.Employee, d.Date}) })
+	o.Adjustments = slices.DeleteFunc(o.Adjustments, func(a Adjustment) bool { return isDropped(DayKey{a.Employee, a.WorkDate}) })
+	maps.DeleteFunc(o.Touched, func(key DayKey, _ Touched) bool { return isDropped(key) })
+	for employee, changes := range o.Changes {
+		maps.DeleteFunc(changes, func(date attendance.Date, _ bank.Change) bool { return isDropped(DayKey{employee, date}) })
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
@@ -15,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Apply decides and stores a change. In one transaction it takes the company's
@@ -26,7 +26,7 @@ import (
 // and the change is decided again.
 //
 // While the company moves to another region, the error is Unavailable.
-func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (plan *change.Plan, err error) {
+func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error) {
 	needs, err := r.Needs(c)
 	if err != nil {
 		return nil, err
@@ -34,55 +34,91 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (pl
 	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
-	if err := db.foldFirst(ctx, r, change.EntersBank(c), attendance.MaxDate); err != nil {
+	if err := db.foldFirst(ctx, r, change.EntersBank(c)); err != nil {
 		return nil, err
 	}
-	var users bankUsers
-	folded := false
-	apply := func(ctx context.Context, v *companyView, lock sheetLock) (err error) {
-		if plan, err = db.decide(ctx, v, r, &needs, c); err != nil || r.DryRun {
-			return err
-		}
-		if users, err = v.bankUsersOf(ctx, plan.Banking.Past); err != nil || (len(users.employees) > 0 && !folded) {
-			return err
-		}
-		return db.storePlan(ctx, v, lock, r.By, plan, users)
+	a := attempt{db: db, r: r, needs: &needs, change: c, folded: r.FoldedFirst}
+	if a.folded == nil {
+		a.folded = make(map[string]bool)
 	}
 	l := controlLane
-	if needs.Closing != nil {
-		l = backgroundLane // a closing reads all days of its period, which takes a large company longer than the other lane allows
+	for {
+		// Closing a period and checking the used hours of many people take a large company longer than the other lane allows.
+		if needs.Closing != nil || (a.plan != nil && a.plan.Banking.Unsettled && len(a.unfolded) > bank.PageSize) {
+			l = backgroundLane
+		}
+		if err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, a.run); err != nil || len(a.unfolded) == 0 {
+			break
+		}
+		_ = db.foldFirst(ctx, r, a.unfolded) // the change may be the one that repairs what keeps their days from being folded
+		for _, employee := range a.unfolded {
+			a.folded[employee] = true
+		}
 	}
-	err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
-	if err == nil && len(users.employees) > 0 {
-		if err := db.foldFirst(ctx, r, users.employees, users.From); err != nil {
-			return nil, err
-		}
-		folded = true
-		if plan.Banking.Unsettled && len(users.employees) > bank.PageSize {
-			l = backgroundLane // so does checkUsedHours
-		}
-		err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, apply)
+	if errors.Is(err, errDryRun) {
+		err = nil
 	}
 	if err == nil && r.DryRun && r.Observe != nil {
-		r.Observe(plan)
+		r.Observe(a.plan)
 	}
-	return plan, err
+	return a.plan, err
 }
 
-// storePlan writes a plan with its entries for the feed, and with the lists of a run that it closes.
-func (db *DB) storePlan(ctx context.Context, v *companyView, lock sheetLock, by access.Actor, plan *change.Plan, users bankUsers) error {
-	if plan.Period.Closes {
-		if err := db.freeze(ctx, v, plan); err != nil {
+// errDryRun rolls back a dry run that had to write its plan, in order to check it. It is a refusal, because a transaction is tried
+// again after any other error.
+var errDryRun = punch.Errorf(punch.Conflict, "the change was a dry run")
+
+// attempt is the transaction of a change.
+type attempt struct {
+	db     *DB
+	r      *change.Request
+	needs  *change.Needs
+	change change.Change
+	folded map[string]bool // the people whose days have been brought up to date for the request
+
+	plan     *change.Plan
+	unfolded []string // the people for whom that must be done before the plan can be written
+}
+
+func (a *attempt) run(ctx context.Context, v *companyView, lock sheetLock) (err error) {
+	a.unfolded = nil
+	if a.plan, err = a.db.decide(ctx, v, a.r, a.needs, a.change); err != nil {
+		return err
+	}
+	banking := a.plan.Banking
+	if a.r.DryRun && (!banking.Unsettled || len(banking.Past) == 0) {
+		return nil
+	}
+	users, err := v.bankUsersOf(ctx, banking.Past)
+	if err != nil {
+		return err
+	}
+	if a.unfolded = slices.DeleteFunc(slices.Clone(users.employees), func(id string) bool { return a.folded[id] }); len(a.unfolded) > 0 {
+		return nil
+	}
+	if err := a.write(ctx, v, lock); err != nil {
+		return err
+	}
+	if banking.Unsettled {
+		err = a.db.checkUsedHours(ctx, v, users)
+	}
+	if err == nil && a.r.DryRun {
+		return errDryRun
+	}
+	return err
+}
+
+// write stores the plan with its entries for the feed, and with the lists of a run that it closes.
+func (a *attempt) write(ctx context.Context, v *companyView, lock sheetLock) error {
+	if a.plan.Period.Closes {
+		if err := a.db.freeze(ctx, v, a.plan); err != nil {
 			return err
 		}
 	}
-	if err := v.queueFeed(lock, plan.Feed); err != nil {
+	if err := v.queueFeed(lock, a.plan.Feed); err != nil {
 		return err
 	}
-	if err := db.writePlan(ctx, v, by, plan); err != nil || !plan.Banking.Unsettled {
-		return err
-	}
-	return db.checkUsedHours(ctx, v, users)
+	return a.db.writePlan(ctx, v, a.r.By, a.plan)
 }
 
 // permitChange asks the table of states for a change that no route has asked it for, such as a command's.

@@ -52,20 +52,19 @@ func (v *companyView) bankUsersOf(ctx context.Context, refolds []fold.Span) (use
 	return users, err
 }
 
-// foldFirst folds some people's queued changes, and their punches from a date on. Otherwise a change could reach a day before the hours
-// that it had banked were ever stored, and so before they could be settled.
-func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []string, since attendance.Date) error {
+// foldFirst brings some people's open dates up to date, and folds their queued changes. Otherwise a change could reach a day before the
+// hours that it had banked were ever stored, and so before they could be settled.
+func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []string) error {
 	if len(employees) == 0 {
 		return nil
 	}
-	return db.withHome(ctx, r.Company, func(home region.Name) (err error) {
+	return db.withHome(ctx, r.Company, func(home region.Name) error {
 		today := dateOf(time.Now())
-		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today}
-		if since < today {
-			if days.Since, err = db.FirstRecord(ctx, string(home), r.Company, max(since, today-bank.Reach)); err != nil {
-				return err
-			}
+		first, err := db.FirstRecord(ctx, string(home), r.Company, today-bank.Reach)
+		if err != nil {
+			return err
 		}
+		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today, Since: first}
 		if r.Settle == nil {
 			return days.Run(ctx, Present{db})
 		}
@@ -75,7 +74,7 @@ func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []stri
 }
 
 // checkUsedHours is for a company that records no settled hours yet. It folds the users' days in memory after a plan has been written,
-// and refuses that plan if they would pay used hours again.
+// and refuses that plan if they would pay or bank used hours again.
 func (db *DB) checkUsedHours(ctx context.Context, v *companyView, users bankUsers) error {
 	now := time.Now()
 	q := bank.Query{Company: v.company, From: max(users.From, attendance.MinDate), To: attendance.MaxDate, Today: dateOf(now), Limit: bank.PageSize}
@@ -104,8 +103,8 @@ func (db *DB) checkUsedHours(ctx context.Context, v *companyView, users bankUser
 		}
 		for _, a := range accounts {
 			for _, s := range a.Settle(changes[a.Employee]) {
-				if s.PaysAgain(changes[a.Employee]) {
-					return upgrade.Withheld(fmt.Sprintf("the change would pay banked overtime again that %s has already taken or been paid for %s; "+
+				if o := s.Offset(changes[a.Employee]); len(o.Shares)+len(o.Banked) > 0 {
+					return upgrade.Withheld(fmt.Sprintf("the change would pay or bank overtime again that %s has already taken or been paid for %s; "+
 						"it can be made", a.Employee, s.WorkDate))
 				}
 			}

@@ -67,7 +67,7 @@ func (db *DB) checkPaidOnce(ctx context.Context, v *companyView, from, to attend
 	}
 	records, err := db.settledBy(ctx, v, changes, (*bank.Account).SettleStored)
 	for _, r := range records {
-		if r.New.PaysAgain(changes[r.Key.Employee]) {
+		if len(r.New.Offset(changes[r.Key.Employee]).Shares) > 0 {
 			return upgrade.Withheld(fmt.Sprintf("the run would pay banked overtime again that %s has already taken or been paid for %s; "+
 				"it is corrected", r.Key.Employee, r.Key.Date))
 		}

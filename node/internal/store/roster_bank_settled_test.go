@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -66,6 +67,21 @@ func TestSettledHoursDoNotDependOnWhichDatesAreFoldedFirst(t *testing.T) {
 			s.rebuild(w.id, w.monday+first, w.monday+first)
 			w.wantNoDebt(fmt.Sprintf("after other work dates have reached day %d first", first))
 		}
+	})
+}
+
+// The fold of a punch leaves its first date alone if that date's punches differ, as they do under another day boundary.
+func TestSettledHoursFollowWorkThatLeavesTheFirstDateOfAFold(t *testing.T) {
+	onEveryEngine(t, func(_ *testing.T, s *testStore) {
+		w := newBankWeek(newTripsAPI(s), dailyTier)
+		w.payRules(`"day_boundary":"06:00",`, dailyTier, banking)
+		w.send("POST /v1/shifts?rebuild=1", `{"changes":[{"employee":"ben","date":"%s","off":true}]}`, w.monday+1)
+		w.bensWork(w.monday, 1, 26, 16)
+		w.wantNoDebt("at first")
+		w.payRules(`"day_boundary":"01:00",`, dailyTier, notBanking)
+		work := fold.Work{Company: w.id, Spans: []fold.Span{{Employee: "ben", From: w.monday + 9, To: w.monday + 9}}}
+		w.check(fold.FoldStale(w.ctx, Present{w.DB}, foldHome, work))
+		w.wantNoDebt("after a fold that begins on Monday")
 	})
 }
 

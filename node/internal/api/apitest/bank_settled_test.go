@@ -185,8 +185,9 @@ func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 func TestUsedHoursOfAnOpenRunAreNotPaidDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia")
-	s.given(strings.Replace(s.payRules(-70, twiceAfterTwoHours+`,"overtime_bank":{"months":3,"working_days":{"ratio":1,"on_request":true}}`),
-		`"pay":`, `"outside_shift":{"overtime_requests":true},"pay":`, 1))
+	rules := strings.Replace(s.payRules(-70, twiceAfterTwoHours+`,"overtime_bank":{"months":3,"working_days":{"ratio":1,"on_request":true}}`),
+		`"pay":`, `"outside_shift":{"overtime_requests":true},"pay":`, 1)
+	s.given(rules)
 	var clockOut string
 	for _, day := range []int{-10, -20} {
 		clockOut = s.enterWork("ben", day, 6)
@@ -197,7 +198,15 @@ func TestUsedHoursOfAnOpenRunAreNotPaidDuringAnUpgrade(t *testing.T) {
 	dayOff := object{"changes": []object{{"employee": "ben", "date": s.DateIn(-20), "off": true}}}
 	Call[object](s, s.Token, "POST /v1/shifts?rebuild=1", dayOff, 503)
 	Call[object](s, s.Token, "POST /v1/corrections", s.rushOrder(-20, "requested-overtime"), 503)
-	s.wantBank("after both were refused", 6)
+	line, otherRatio := s.request(strings.Replace(rules, `"ratio":1`, `"ratio":2`, 1))
+	Call[object](s, s.Token, line, otherRatio, 503)
+	Call[object](s, s.Token, line+"&dry_run=1", otherRatio, 503)
+	line, harmless := s.request(strings.Replace(rules, `"pay":`, `"week_start":"sunday","pay":`, 1))
+	Call[object](s, s.Token, line+"&dry_run=1", harmless, 200)
+	if versions := fmt.Sprint(Stored[object](s, "settings")); strings.Contains(versions, "week_start:sunday") {
+		t.Errorf("a dry run has stored %s", versions)
+	}
+	s.wantBank("after the refusals", 6)
 
 	// Hours that nobody has used may still be paid, and a correction may still remove work.
 	s.Post("/v1/corrections", s.rushOrder(-10, "requested-overtime"))

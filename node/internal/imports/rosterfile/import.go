@@ -72,6 +72,7 @@ func Begin(ctx context.Context, store Store, r change.Request, now time.Time) (I
 		return Import{}, err
 	}
 	c.Today = attendance.DateOf(now.In(loc))
+	r.FoldedFirst = make(map[string]bool)
 	return Import{Store: store, Change: c, Request: &r, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
 }
 

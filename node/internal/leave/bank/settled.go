@@ -179,9 +179,9 @@ func (a *Account) SettleStored(changes Changes) []Settled {
 	return was.Settle(pending)
 }
 
-// PaysAgain reports whether the days of some changes, which have led to the record, pay other hours without it than with it.
-func (s Settled) PaysAgain(changes Changes) bool {
-	return len(new(Account).findAfter([]Settled{s}, changes)[s.WorkDate].offset.Shares) > 0
+// Offset returns what the days of some changes, which have led to the record, would pay or bank wrongly without it.
+func (s Settled) Offset(changes Changes) Offset {
+	return new(Account).findAfter([]Settled{s}, changes)[s.WorkDate].offset
 }
 
 // findBefore and findAfter look for the hours of some records in the days as they are on either side of some changes.

@@ -16,19 +16,17 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-// change makes a change. Its folds are usually left to whichever request comes next, such as a closing. A change to
-// several dates is folded at once and in one step, because hours are settled when their date is folded. If the dates were folded
-// one run after the other, the new hours of an early date could cover time off for which the calculator settles those of a later one.
+// change makes a change. Its folds are left to whichever request comes next, such as a closing.
 func (b *books) change(apply func()) {
 	b.readAccounts()
 	apply()
+	b.recalculateAll()
+}
+
+func (b *books) recalculateAll() {
 	b.changed = true
-	dates := 0
 	for _, each := range b.present() {
-		dates = max(dates, b.recalculate(each))
-	}
-	if dates > 1 {
-		b.readAccounts()
+		b.recalculate(each)
 	}
 }
 
@@ -193,6 +191,7 @@ func (b *books) toggleHoliday(w *worker) {
 	}
 	b.isHoliday[d] = !b.isHoliday[d]
 	b.enter(roster.Holidays, entry)
+	b.recalculateAll() // each holiday concerns everyone, and settles hours before the next one is entered
 }
 
 func afterHours(d date, hours int) time.Time {

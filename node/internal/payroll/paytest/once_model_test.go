@@ -168,9 +168,8 @@ func (b *books) calculateDay(w *worker, d date) freshDay {
 	return fresh
 }
 
-// recalculate follows a change, and returns how many dates now bank other hours. Time off that the change itself cancels, as a
-// back-dated last day does, has used no hours.
-func (b *books) recalculate(w *worker) (changed int) {
+// recalculate follows a change. Time off that the change itself cancels, as a back-dated last day does, has used no hours.
+func (b *books) recalculate(w *worker) {
 	fresh := map[date]freshDay{}
 	for d := b.first; d <= b.today+bookedAhead; d++ {
 		fresh[d] = b.calculateDay(w, d)
@@ -181,10 +180,8 @@ func (b *books) recalculate(w *worker) (changed int) {
 	}
 	used := b.used(w)
 	for d, y := range w.dates {
-		changed += oneIf[!maps.Equal(y.banked, fresh[d].banked) || (len(y.settled) > 0 && !maps.Equal(y.paid, fresh[d].paid))]
 		y.change(fresh[d], used[d], b.isClosed(d))
 	}
-	return changed
 }
 
 // change settles the used hours if the date loses banked hours. Hours that an earlier change has turned into a debt stay settled,
