@@ -25,6 +25,8 @@ var chainLife = []routes.Step{
 		{"employee":"ben","name":"Ben","team":"Kitchen","email":"ben@{company}.example","postings":"{-30}/venice/"},
 		{"employee":"sam","name":"Sam","team":"Floor"},
 		{"employee":"tom","name":"Tom"},
+		{"employee":"una","name":"Una"},
+		{"employee":"vic","name":"Vic"},
 		{"employee":"old","name":"Old","active_from":"{-30}","active_to":"{-20}"}]`},
 	{Caller: "owner", Request: "POST /v1/roster/assignments?rebuild=1",
 		Body: `[{"employee":"anna","schedule":"day","from":"{-30}"},{"employee":"ben","schedule":"day","from":"{-30}"}]`},
@@ -35,6 +37,12 @@ var chainLife = []routes.Step{
 	{Caller: "owner", Request: "PUT /v1/employees/sam/roles", Body: `{"roles":["manager"],"teams":["Kitchen"],"sites":["soho"]}`},
 	{Caller: "owner", Request: "POST /v1/invitations", Body: `{"employees":["sam"]}`},
 	{Request: "POST /v1/session", Body: `{"code":"{code}","token":"{sam}"}`},
+	{Caller: "owner", Request: "PUT /v1/employees/una/roles", Body: `{"roles":["manager"],"sites":["soho"]}`},
+	{Caller: "owner", Request: "POST /v1/invitations", Body: `{"employees":["una"]}`},
+	{Request: "POST /v1/session", Body: `{"code":"{code}","token":"{una}"}`},
+	{Caller: "owner", Request: "PUT /v1/employees/vic/roles", Body: `{"roles":["manager"]}`},
+	{Caller: "owner", Request: "POST /v1/invitations", Body: `{"employees":["vic"]}`},
+	{Request: "POST /v1/session", Body: `{"code":"{code}","token":"{vic}"}`},
 	{Caller: "owner", Request: "POST /v1/mail/invitations", Body: `{"employees":["ben"]}`},
 
 	{Caller: "anna", Request: "POST /v1/corrections",
@@ -47,7 +55,9 @@ var chainLife = []routes.Step{
 	{Caller: "anna", Request: "POST /v1/leave-requests", Body: `{"id":"{new}","employee":"anna","kind":"leave","from":"{30}","to":"{31}"}`},
 	{Caller: "owner", Request: "POST /v1/shifts", Body: `{"changes":[{"employee":"ben","date":"{2}","shift":{"start":"10:00","end":"18:00","site":"soho"}}]}`},
 	{Caller: "owner", Request: "POST /v1/shifts", Body: `{"changes":[{"employee":"ben","date":"{2}","reset":true}]}`},
-	{Caller: "owner", Request: "PUT /v1/employees/old", Body: `{"employment":[{"first_day":"{-30}","last_day":"{-20}"},{"first_day":"{1}"}]}`},
+	// A manager whom another manager hires again loses her role.
+	{Caller: "owner", Request: "PUT /v1/employees/old/roles", Body: `{"roles":["manager"]}`},
+	{Caller: "vic", Request: "PUT /v1/employees/old", Body: `{"employment":[{"first_day":"{-30}","last_day":"{-20}"},{"first_day":"{1}"}]}`},
 	{Caller: "owner", Request: "PUT /v1/employees/tom", Body: `{"email":"tom@{company}.example"}`},
 	{Caller: "owner", Request: "PUT /v1/employees/tom", Body: `{"email":"thomas@{company}.example"}`},
 	// The calendar now applies to the owner herself, so the node looks for a colleague who shares it.
@@ -60,6 +70,10 @@ var chainLife = []routes.Step{
 	{Caller: "owner", Request: "POST /v1/roster/employees?impact=1", Body: "employee,name,Status\ntom,Tom,Active"},
 	{Caller: "owner", Request: "POST /v1/roster/absences?impact=1&means=kind:Training=new_type", Body: "employee,kind,date\nben,Training,{-3}"},
 	{Caller: "owner", Request: "POST /v1/roster/holidays?impact=1", Body: "calendar,date,name\nlocal,{-4},Feast"},
+	// The node looks for names that resemble these misspelt ones.
+	{Caller: "owner", Request: "POST /v1/roster/assignments?dry_run=1", Body: "employee,schedule,from\nann,days,{9}"},
+	{Caller: "owner", Request: "POST /v1/roster/schedules?dry_run=1",
+		Body: `[{"schedule":"late","effective_from":"{9}","cycle_start":"{9}","calendar":"locals","cycle":[{"start":"12:00","end":"20:00"}]}]`},
 	{Caller: "owner", Request: "POST /v1/roster/badges", Body: `[{"badge":"200","employee":"ben","from":"{9}"}]`},
 	{Caller: "owner", Request: "POST /v1/roster/badges", Body: `[{"badge":"200","employee":"ben","from":"{9}","remove":"yes"}]`},
 	{Caller: "owner", Request: "POST /v1/roster/assignments", Body: `[{"employee":"tom","schedule":"day","from":"{9}"}]`},
@@ -74,6 +88,9 @@ var lists = []string{
 	"roster/employees?fresh=1", "roster/badges?fresh=1",
 	"roster/employees?employee=anna", "roster/badges?employee=anna", "roster/assignments?employee=anna", "roster/absences?employee=anna",
 }
+
+// siteLists have statements of their own for a manager who is limited to a site alone.
+var siteLists = []string{"teams?fresh=1", "days?fresh=1", "days?search=an", "flexitime?fresh=1", "employees?search=an", "shifts?employee=anna"}
 
 // variants are other reads whose parameters choose a statement.
 var variants = []string{
@@ -97,7 +114,9 @@ var variants = []string{
 
 // RunChain turns the company into a chain with sites and teams.
 func (v *Visitor) RunChain(ctx context.Context) {
-	v.values["sam"] = enrol.NewToken()
+	for _, manager := range []string{"sam", "una", "vic"} {
+		v.values[manager] = enrol.NewToken()
+	}
 	v.Live(ctx, chainLife)
 }
 
@@ -112,6 +131,9 @@ func (v *Visitor) ReadLists(ctx context.Context) {
 		}
 	}
 	v.readPages(ctx, "sam", "teams?fresh=1")
+	for _, list := range siteLists {
+		v.readPages(ctx, "una", list)
+	}
 	for _, variant := range variants {
 		v.readPages(ctx, "owner", variant)
 	}

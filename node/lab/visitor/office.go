@@ -37,7 +37,8 @@ var OfficeLife = []routes.Step{
 		Body: `{"id":"{new}","employee":"anna","op":"add","kind":"out","at":"{-45}T15:00:00Z","reason":"Left earlier"}`},
 	{Caller: "owner", Request: "GET /v1/totals?fresh=1&from={-45}&to={-45}"},
 	{Caller: "owner", Request: "GET /v1/overtime-bank?employee=anna"},
-	// Other overtime rules for past dates would have to wait while a node of the previous release runs.
+	{Caller: "owner", Request: "POST /v1/roster/holidays?rebuild=1", Body: `[{"calendar":"local","date":"{-3}","name":"Fair"}]`},
+	// Other overtime rules for the date of those hours would have to wait while a node of the previous release runs.
 	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{1}","zone":"UTC",
 		"workplace":{"sites":[{"site":"soho","name":"Soho"}]},
 		"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":2}]}}`},
