@@ -17,10 +17,10 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Apply decides and stores a change. In one transaction it takes the company's
-// lock, loads the facts that the change needs, lets package change decide, and writes the plan with its entries for the feed
-// and the audit log. The lock keeps the facts valid until the commit, at the price that a company's changes and folds run
-// one at a time. A dry run returns the plan without writing it, and shows it to r.Observe.
+// Apply decides and stores a change. In one transaction it takes the company's lock, loads the facts that the change needs, lets
+// package change decide, and writes the plan with its entries for the feed and the audit log. The lock keeps the facts valid until
+// the commit, at the price that a company's changes and folds run one at a time. A dry run returns the plan without storing it, and
+// shows it to r.Observe.
 //
 // If the plan can re-rate banked hours that somebody uses, that transaction writes nothing. Her days are then brought up to date,
 // and the change is decided again.

@@ -86,7 +86,9 @@ func (db *DB) checkUsedHours(ctx context.Context, v *companyView, users bankUser
 		var spans []fold.Span
 		for _, a := range accounts {
 			first, last := a.UsedDates()
-			if first, last = max(first, users.From), min(last, users.To); first <= last {
+			first = max(first, users.From)
+			last = min(last, users.To)
+			if first <= last {
 				spans = append(spans, fold.Span{Employee: a.Employee, From: first - bank.WeekReach, To: last + bank.WeekReach})
 			}
 		}

@@ -93,7 +93,8 @@ func (c Change) sameStarts() bool {
 
 // UsedDates returns the first and the last work date whose hours are used up. If there are none, the first lies after the last.
 func (a *Account) UsedDates() (first, last attendance.Date) {
-	first, last = attendance.MaxDate, attendance.MinDate
+	first = attendance.MaxDate
+	last = attendance.MinDate
 	for origin := range a.replay(attendance.MaxDate, attendance.MaxDate).used {
 		first = min(first, origin.Date)
 		last = max(last, origin.Date)
