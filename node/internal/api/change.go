@@ -23,12 +23,12 @@ func (c *call) changeRequest(how roster.Change) change.Request {
 }
 
 // settleBriefly waits for a settlement for half of the call's remaining time, which leaves the rest for the change and its response.
-func (c *call) settleBriefly(days fold.Settlement) {
+func (c *call) settleBriefly(days fold.Settlement) (done bool) {
 	patience := settlePatience
 	if deadline, limited := c.ctx.Deadline(); limited {
 		patience = min(patience, time.Until(deadline)/2)
 	}
-	c.api.deps.Settle(c.ctx, days, patience)
+	return c.api.deps.Settle(c.ctx, days, patience).Done
 }
 
 // answerApplied is apply for a route that responds with 204.

@@ -61,8 +61,9 @@ type Request struct {
 	Home region.Name
 	// Observe, unless it is nil, gets the plan of a dry run. An import makes many changes, and its preview needs them all.
 	Observe func(*Plan)
-	// Settle brings days up to date in a node, where that must give way to punches. If it is nil, the store folds them at once.
-	Settle func(fold.Settlement)
+	// Settle brings days up to date in a node, where that must give way to punches, and reports whether it has finished. If it is nil,
+	// the store folds them at once.
+	Settle func(fold.Settlement) (done bool)
 	// FoldedFirst, unless it is nil, collects the people whose days the store has brought up to date before a change. The batches of an
 	// import share it, so that this happens once.
 	FoldedFirst map[string]bool

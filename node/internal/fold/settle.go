@@ -1,6 +1,7 @@
 package fold
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -244,6 +245,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 func (s *settling) pendingSpans(sheet *Sheet, employees []string) (spans []Span) {
 	today := attendance.DateOf(s.clock().UTC())
 	banks := bank.Exists(sheet.RuleSet.Settings)
+	banked := min(today-emptyBack, cmp.Or(s.Since, today))
 	first := s.From
 	// An adjustment is paid on the first open date, however many closed periods lie in between.
 	for first > today-emptyBack && sheet.closed(first-1) {
@@ -254,9 +256,8 @@ func (s *settling) pendingSpans(sheet *Sheet, employees []string) (spans []Span)
 		to := min(p.To, s.To+affectedBack, today+ahead)
 		if banks {
 			// An account depends on all of a person's dates.
-			earliest, latest := queuedDates(p, today)
-			from = min(from, earliest)
-			to = latest
+			from = min(from, max(p.From, banked))
+			to = min(p.To, today+ahead)
 		}
 		concerned := []string{p.Employee}
 		if p.Employee == "" {

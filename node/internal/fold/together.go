@@ -7,18 +7,12 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/region"
 )
 
 // Settled hours can only follow overtime to dates that are folded together with their own. So a fold that would store a part of what a
 // queued change does to somebody's overtime writes nothing for her, and a further transaction folds all of her queued dates.
-
-// queuedDates returns the dates that are folded for a queued refold in a company with a bank.
-func queuedDates(p checked.Doubt, today attendance.Date) (from, to attendance.Date) {
-	return max(p.From, today-emptyBack), min(p.To, today+ahead)
-}
 
 // putOff removes such people from an outcome, and lists their spans in Outcome.Wider. skipped has those of whom the fold has left a
 // date to another fold, which may hide where their new work has come from.
@@ -29,7 +23,9 @@ func (s *Sheet) putOff(out *Outcome, skipped map[string]bool, now time.Time) {
 	today := attendance.DateOf(now.UTC())
 	rows := make(map[string][]*Row)
 	for i := range s.Rows {
-		if r := &s.Rows[i]; r.To >= today-emptyBack && r.From <= today+ahead { // a wrong clock must not make a span of decades
+		r := &s.Rows[i]
+		// The unaltered date of a wrong clock must not make a span of decades.
+		if r.From <= today+ahead && (r.To >= today-emptyBack || r.To >= out.Changes[r.Employee].FirstAltered()) {
 			rows[r.Employee] = append(rows[r.Employee], r)
 		}
 	}
@@ -45,7 +41,7 @@ func (s *Sheet) putOff(out *Outcome, skipped map[string]bool, now time.Time) {
 		if len(changes) == 0 || (!skipped[employee] && !slices.ContainsFunc(own, rerates)) {
 			continue
 		}
-		if span, isWider := s.withQueued(own, today); isWider {
+		if span, isWider := s.withQueued(own, changes.FirstAltered(), today); isWider {
 			wider[employee] = span
 			out.Wider = append(out.Wider, span)
 		}
@@ -67,19 +63,28 @@ func (o *Outcome) drop(isDropped func(DayKey) bool) {
 }
 
 // withQueued returns the span of one person's rows and of her queued refolds, and whether any of those refolds lies beyond the rows.
-func (s *Sheet) withQueued(rows []*Row, today attendance.Date) (span Span, isWider bool) {
+//
+// A refold may have no beginning. So it counts for the last emptyBack days, and before those only as far as the fold's first altered
+// date can exchange overtime with it. The span then goes back as far again, and its fold decides whether that is enough.
+func (s *Sheet) withQueued(rows []*Row, altered, today attendance.Date) (span Span, isWider bool) {
+	needed := min(today-emptyBack, altered-bank.WeekReach)
+	taken := needed
+	if needed < today-emptyBack {
+		taken -= emptyBack
+	}
 	span = Span{rows[0].Employee, attendance.MaxDate, attendance.MinDate}
 	for _, r := range rows {
 		span.From = min(span.From, r.From)
 		span.To = max(span.To, r.To)
 	}
 	for _, p := range s.Queued {
-		from, to := queuedDates(p, today)
+		from := max(p.From, needed)
+		to := min(p.To, today+ahead)
 		covers := func(r *Row) bool { return (r.From <= from || r.Cut) && to <= r.To }
 		if (p.Employee != "" && p.Employee != span.Employee) || from > to || slices.ContainsFunc(rows, covers) {
 			continue
 		}
-		reach := (&touch{from: from, to: to}).reach(today)
+		reach := (&touch{from: max(p.From, taken), to: to}).reach(today)
 		span.From = min(span.From, reach.From)
 		span.To = max(span.To, reach.To)
 		isWider = true

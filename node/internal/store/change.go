@@ -41,16 +41,19 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*c
 	if a.folded == nil {
 		a.folded = make(map[string]bool)
 	}
+	_, isUpgrade := c.(change.Upgrade)
 	l := controlLane
 	for {
-		// Closing a period and checking the used hours of many people take a large company longer than the other lane allows.
-		if needs.Closing != nil || (a.plan != nil && a.plan.Banking.Unsettled && len(a.unfolded) > bank.PageSize) {
+		// A closing, an upgrade and a check of many people's used hours take a large company longer than the other lane allows.
+		if needs.Closing != nil || isUpgrade || (a.plan != nil && a.plan.Banking.Unsettled && len(a.unfolded) > bank.PageSize) {
 			l = backgroundLane
 		}
 		if err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, a.run); err != nil || len(a.unfolded) == 0 {
 			break
 		}
-		_ = db.foldFirst(ctx, r, a.unfolded) // the change may be the one that repairs what keeps their days from being folded
+		if err := db.foldBankUsers(ctx, r, a.unfolded); err != nil {
+			return nil, err
+		}
 		for _, employee := range a.unfolded {
 			a.folded[employee] = true
 		}
@@ -186,7 +189,7 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 		if err := putRecords(ctx, v.tx, v.deployed, plan.Upgrades, []string{v.home}, []string{v.company}); err != nil {
 			return err
 		}
-		if err := db.settleAdjusted(ctx, v); err != nil {
+		if err := db.settleStored(ctx, v, plan); err != nil {
 			return err
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
+	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -68,9 +69,56 @@ func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []stri
 		if r.Settle == nil {
 			return days.Run(ctx, Present{db})
 		}
-		r.Settle(days)
-		return nil
+		if r.Settle(days) {
+			return nil
+		}
+		who := employees[0]
+		if others := len(employees) - 1; others > 0 {
+			who += fmt.Sprintf(" and %d more", others)
+		}
+		return punch.Retryable(punch.Unavailable, time.Second,
+			"the change depends on the banked overtime of "+who+", whose days could not be brought up to date yet; try again", nil)
 	})
+}
+
+// foldBankUsers is foldFirst before a change that can re-rate the people's hours. If that fails, it insists only on those in debt,
+// whose time off may have used hours that no day has stored yet. So a node that sheds its background work still corrects the others.
+func (db *DB) foldBankUsers(ctx context.Context, r *change.Request, employees []string) error {
+	if db.foldFirst(ctx, r, employees) == nil {
+		return nil
+	}
+	set, err := db.RuleSet(ctx, r.Company)
+	if err != nil {
+		return err
+	}
+	if _, err := attendance.NewRules(*set); err != nil {
+		return nil //nolint:nilerr // such rules bank no hours, and the change may be their repair
+	}
+	var debtors []string
+	for page := range slices.Chunk(employees, bank.PageSize) {
+		var found []string
+		err := db.readCurrent(ctx, r.Company, func(ctx context.Context, v *companyView) (err error) {
+			found, err = db.bankDebtors(ctx, v, page)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		debtors = append(debtors, found...)
+	}
+	return db.foldFirst(ctx, r, debtors)
+}
+
+// bankDebtors returns those of a page of employees who have taken or booked more time off than their stored days cover.
+func (db *DB) bankDebtors(ctx context.Context, v *companyView, page []string) (debtors []string, _ error) {
+	today := dateOf(time.Now())
+	accounts, err := db.bookedBanks(ctx, v, bank.Query{Company: v.company, Only: page, From: today, To: attendance.MaxDate, Today: today, Limit: bank.PageSize})
+	for _, a := range accounts {
+		if a.Statement(attendance.MaxDate, attendance.MaxDate).End.Debt > 0 {
+			debtors = append(debtors, a.Employee)
+		}
+	}
+	return debtors, err
 }
 
 // checkUsedHours is for a company that records no settled hours yet. It folds the users' days in memory after a plan has been written,

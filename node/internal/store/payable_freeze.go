@@ -23,7 +23,7 @@ func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) err
 	p := &plan.Period.Period
 	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
 	if plan.Banking.Unsettled {
-		if err := db.checkPaidOnce(ctx, v, p.From, p.To); err != nil {
+		if err := db.checkPaidOnce(p.From, p.To, func(read viewRead) error { return read(ctx, v) }); err != nil {
 			return err
 		}
 	}

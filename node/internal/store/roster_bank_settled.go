@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"encoding/json/v2"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -11,12 +10,9 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/day/payperiod"
-	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
@@ -35,81 +31,12 @@ func (db *DB) settleWithdrawn(ctx context.Context, v *companyView, changes map[s
 	return v.saveSettled(records)
 }
 
-// settleAdjusted records the settled hours of the adjustments that were booked in the open runs before the company got the newest rules.
-func (db *DB) settleAdjusted(ctx context.Context, v *companyView) error {
-	if today, err := v.bankingToday(ctx); err != nil || today == 0 {
-		return err
-	}
-	changes, err := v.openAdjustments(ctx, attendance.MinDate, attendance.MaxDate)
-	if err != nil {
-		return err
-	}
-	records, err := db.settledBy(ctx, v, changes, (*bank.Account).SettleStored)
-	if err != nil {
-		return err
-	}
-	return v.saveSettled(records)
-}
-
-// CheckPaidOnce is for a company with a bank that has yet to get the newest rules, and so records no settled hours. It refuses dates
-// whose adjustments would pay such hours again.
-func (db *DB) CheckPaidOnce(ctx context.Context, home, company string, from, to attendance.Date) error {
-	_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
-		return db.checkPaidOnce(ctx, v, from, to)
-	})
-	return err
-}
-
-func (db *DB) checkPaidOnce(ctx context.Context, v *companyView, from, to attendance.Date) error {
-	changes, err := v.openAdjustments(ctx, from, to)
-	if err != nil {
-		return err
-	}
-	records, err := db.settledBy(ctx, v, changes, (*bank.Account).SettleStored)
-	for _, r := range records {
-		if len(r.New.Offset(changes[r.Key.Employee]).Shares) > 0 {
-			return upgrade.Withheld(fmt.Sprintf("the run would pay banked overtime again that %s has already taken or been paid for %s; "+
-				"it is corrected", r.Key.Employee, r.Key.Date))
-		}
-	}
-	return err
-}
-
-// openAdjustments returns, by employee, what the adjustments that are booked on the open dates of a range have changed.
-func (v *companyView) openAdjustments(ctx context.Context, from, to attendance.Date) (map[string]bank.Changes, error) {
-	var periods []payperiod.Period
-	v.queuePeriods(&periods)
-	changes := make(map[string]bank.Changes)
-	sums := make(map[fold.DayKey]summary.Summary)
-	var document string
-	adjustments := v.queue(`SELECT a.document FROM adjustments AS a WHERE HERE(a) AND `+booked+` ORDER BY a.seq`, from.Time(), to.Time())
-	forEach(adjustments, []any{&document}, func() error {
-		var a fold.Adjustment
-		if err := json.Unmarshal([]byte(document), &a); err != nil {
-			return unknownDocument("adjustments", v.company, err)
-		}
-		if isClosed(periods, a.BookedOn) {
-			return nil
-		}
-		if changes[a.Employee] == nil {
-			changes[a.Employee] = make(bank.Changes)
-		}
-		key := fold.DayKey{Employee: a.Employee, Date: a.WorkDate}
-		sum := sums[key]
-		sum.Add(timesheet.OfAdjustment(&a))
-		sums[key] = sum
-		changes[a.Employee][a.WorkDate] = bank.Adjusted(&a.Day, &sum)
-		return nil
-	})
-	return changes, v.tx.Flush(ctx)
-}
-
 type settledRecords = []change.Delta[fold.DayKey, bank.Settled]
 
 // settledBy collects what settle returns for each account that the changes can unsettle. It gets the account with all the
 // time off that is booked.
-func (db *DB) settledBy(
-	ctx context.Context, v *companyView, changes map[string]bank.Changes, settle func(*bank.Account, bank.Changes) []bank.Settled,
+func (db *DB) settledBy[C interface{ Unsettling() []attendance.Date }](
+	ctx context.Context, v *companyView, changes map[string]C, settle func(*bank.Account, C) []bank.Settled,
 ) (records settledRecords, _ error) {
 	q := bank.Query{Company: v.company, From: attendance.MaxDate, To: attendance.MaxDate, Today: dateOf(time.Now()), Limit: bank.PageSize}
 	for _, employee := range slices.Sorted(maps.Keys(changes)) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -20,8 +21,9 @@ const (
 )
 
 // newBankWeek has Ben, whose shifts last eight hours, and who has taken one of them off in advance.
-func newBankWeek(api *tripsAPI, tiers string) *week {
-	w := newWeek(api, 0)
+func newBankWeek(api *tripsAPI, tiers string) *week { return newWeek(api, 0).withBen(tiers) }
+
+func (w *week) withBen(tiers string) *week {
 	w.send("POST /v1/roster/schedules?rebuild=1", `[{"schedule":"plain","effective_from":"%s","cycle_start":"%[1]s","cycle":[{"start":"09:00","end":"17:00"}]}]`,
 		w.monday-21)
 	w.send("POST /v1/roster/employees?rebuild=1", `[{"employee":"ben","name":"x"}]`)
@@ -91,5 +93,45 @@ func TestHoursThatWaitForTheirFirstFoldAreSettled(t *testing.T) {
 		w.bensWork(w.monday, 4, 8, 10)
 		w.payRules("", dailyTier, notBanking)
 		w.wantNoDebt("after the bank has stopped")
+	})
+}
+
+// Queued dates are first folded for 400 days back, and that limit can divide Ben's row of night shifts.
+func TestSettledHoursOfOldDatesDoNotDependOnWhereAFoldBegins(t *testing.T) {
+	onEveryEngine(t, func(_ *testing.T, s *testStore) {
+		api := newTripsAPI(s)
+		for _, back := range []attendance.Date{404, 800} {
+			w := newWeek(api, 0)
+			w.monday = w.today - back
+			w.withBen(dailyTier).bensWork(w.monday, 4, 20, 10)
+			s.rebuild(w.id, w.monday, w.monday+28)
+			w.wantNoDebt("at first")
+			w.payRules(`"work_date":"end",`, dailyTier, notBanking)
+			s.rebuild(w.id, w.monday+4, w.monday+4)
+			s.rebuild(w.id, w.monday, w.monday+28)
+			w.wantNoDebt(fmt.Sprintf("after other work dates have reached the week that began %d days ago", back))
+		}
+	})
+}
+
+func TestAChangeWaitsForTheDaysOfSomeoneInDebt(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		w := newBankWeek(newTripsAPI(s), dailyTier)
+		w.bensWork(w.monday, 4, 8, 10)
+		holiday := func(part attendance.Part) error {
+			request := &change.Request{Company: w.id, By: anOperator, Today: w.today, Rebuild: true, Settle: func(fold.Settlement) bool { return false }}
+			_, err := s.Apply(w.ctx, request, change.Holidays{{Calendar: "local", Date: w.monday, Name: "Forgotten", Part: part}})
+			return err
+		}
+		if err := holiday("full"); err == nil || punch.CodeOf(err) != punch.Unavailable || !strings.Contains(err.Error(), "ben") {
+			t.Errorf("while Ben's hours cannot be folded, the change got %v, want a retry that names him", err)
+		}
+		w.wantNoDebt("after his fold")
+		if err := holiday(""); err != nil { // only the interfaces refuse such a part
+			t.Errorf("once his stored hours cover his time off, the change got %v", err)
+		}
+		if err := holiday("full"); err != nil {
+			t.Errorf("the repair of rules that no fold can use got %v", err)
+		}
 	})
 }

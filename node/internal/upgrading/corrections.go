@@ -19,8 +19,10 @@ const (
 	searchEvery = time.Minute
 	// retryEvery replaces it while a search has found any, because they may be moving or change their owner among the nodes.
 	retryEvery = 5 * time.Second
-	// correctTimeout bounds one search, or the corrections of one company.
-	correctTimeout = 30 * time.Second
+	// searchTimeout bounds one search.
+	searchTimeout = 30 * time.Second
+	// correctTimeout bounds the corrections of one company, which read all of its accounts of banked overtime.
+	correctTimeout = 5 * time.Minute
 )
 
 // CorrectionStore is the database as a Corrector needs it.
@@ -61,7 +63,7 @@ func (c Corrector) Run(ctx context.Context) {
 
 // correctHome reports whether the home had nothing left to correct.
 func (c Corrector) correctHome(ctx context.Context, home string) (finished bool) {
-	search, cancel := c.Tempo.WithTimeout(ctx, correctTimeout)
+	search, cancel := c.Tempo.WithTimeout(ctx, searchTimeout)
 	companies, err := c.Store.Uncorrected(search, home)
 	cancel()
 	if err != nil && ctx.Err() == nil {

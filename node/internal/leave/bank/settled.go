@@ -51,17 +51,6 @@ func ChangeOf(before, after *attendance.Day) Change {
 	return Change{summary.OfDay(before), summary.OfDay(after), spansOf(before), spansOf(after)}
 }
 
-// Adjusted returns the change that adjustments with this sum have made to a day. They do not say when its earlier sessions were, so
-// work that an adjacent date has gained may have come from it.
-func Adjusted(after *attendance.Day, sum *summary.Summary) Change {
-	c := Change{After: summary.OfDay(after), is: spansOf(after)}
-	c.Before = c.After.PayBeyond(sum)
-	if sum.WorkedRounded < 0 {
-		c.was = []span{{(after.Date - 1).Time(), (after.Date + 2).Time()}}
-	}
-	return c
-}
-
 // Changes are those of one person, by date.
 type Changes map[attendance.Date]Change
 
@@ -85,6 +74,17 @@ func (all Changes) Rerates(first, last attendance.Date) bool {
 		}
 	}
 	return false
+}
+
+// FirstAltered returns the first date whose pay or sessions change. It is MaxDate if there is none.
+func (all Changes) FirstAltered() attendance.Date {
+	first := attendance.MaxDate
+	for date, c := range all {
+		if date < first && (!c.sameStarts() || !c.After.SamePay(&c.Before)) {
+			first = date
+		}
+	}
+	return first
 }
 
 func (c Change) sameStarts() bool {
@@ -165,19 +165,6 @@ func (a *Account) withTimeOffOf(changes Changes) *Account {
 		}
 	}
 	return a.With(uses)
-}
-
-// SettleStored is Settle for changes that the account has already, because an earlier release has stored them as adjustments.
-func (a *Account) SettleStored(changes Changes) []Settled {
-	was := a.With(nil)
-	pending := make(Changes)
-	for date, c := range changes {
-		if _, done := a.settledOn(date); !done {
-			pending[date] = c
-			was.days = append(was.days, movement{date: date, banked: summary.SubtractBanked(c.Before.Banking, c.After.Banking)})
-		}
-	}
-	return was.Settle(pending)
 }
 
 // Offset returns what the days of some changes, which have led to the record, would pay or bank wrongly without it.

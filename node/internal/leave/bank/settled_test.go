@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people"
 )
 
@@ -89,6 +91,67 @@ func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 		if got := paidWithOffsets(pay, account); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
+
+		var folds [][]attendance.Day
+		for _, day := range c.versions {
+			folds = append(folds, []attendance.Day{day})
+		}
+		if got := settledAfterwards(t, c.taken, nil, folds...); got != c.want {
+			t.Errorf("%s, settled afterwards: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+// settledAfterwards is paidWithOffsets for an account whose days some folds have stored without settling any hours.
+func settledAfterwards(t *testing.T, taken int64, closed []ledger.Dates, folds ...[]attendance.Day) string {
+	t.Helper()
+	var history bank.History
+	latest := make(map[attendance.Date]attendance.Day)
+	for i, days := range folds {
+		for _, day := range days {
+			change := bank.ChangeOf(new(latest[day.Date]), &day)
+			history = append(history, bank.Stored{Change: change, Date: day.Date, PaidOn: day.Date, At: time.Unix(int64(i), 0)})
+			latest[day.Date] = day
+		}
+	}
+	account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}, Closed: closed}
+	var pay summary.Summary
+	for date, day := range latest {
+		document, err := json.Marshal(day)
+		if err != nil || account.AddDay(date, document) != nil {
+			t.Fatal(err)
+		}
+		account.AddVersion(&day, date)
+		pay.Add(summary.OfDay(&day))
+	}
+	account = account.With([]bank.Use{{Date: firstDate + 2, Seconds: taken * 3600}})
+	account.Settled = account.SettleStored(history)
+	return paidWithOffsets(pay, account)
+}
+
+func TestHoursThatAreSettledAfterwardsFollowOvertimeThatWasFoldedApart(t *testing.T) {
+	second := func(day attendance.Day) attendance.Day {
+		day.Date++
+		return day
+	}
+	weekly := []attendance.Day{dayWith(10), second(dayWith(6, hoursAt{4, 2, 1}))}
+	daily := []attendance.Day{dayWith(8, hoursAt{2, 2, 0}), second(dayWith(8, hoursAt{2, 2, 0}))}
+	for name, folds := range map[string][][]attendance.Day{
+		"together":       {weekly, daily},
+		"the gain first": {weekly, daily[:1], daily[1:]},
+		"the loss first": {weekly, daily[1:], daily[:1]},
+	} {
+		if got, want := settledAfterwards(t, 4, nil, folds...), "0=16 balance=0"; got != want {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
+}
+
+func TestHoursThatAClosedRunHasPaidAgainStayADebt(t *testing.T) {
+	closed := []ledger.Dates{{From: firstDate, To: firstDate}}
+	got := settledAfterwards(t, 4, closed, []attendance.Day{dayWith(8, hoursAt{4, 2, 1})}, []attendance.Day{dayWith(8, hoursAt{4, 2, 0})})
+	if want := "0=8 2=4 balance=-4"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
