@@ -118,7 +118,7 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 		covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience, payouts: pays && bank.Exists(co.Settings)})
 		complete.Unchecked = payroll.Unchecked(covered.Settled)
 		if pays && bank.IsUnsettled(co.Settings, co.Upgrades) {
-			return a.store.CheckPaidOnce(c.ctx, home, q.Company, q.From, q.To)
+			return a.store.CheckPaidOnce(c.ctx, q.Company, q.From, q.To)
 		}
 		return nil
 	})

@@ -33,6 +33,8 @@ type Settlement struct {
 	Balances bool
 	// Since, unless it is zero, also settles the open dates from this date until From, on which payouts of banked overtime depend.
 	Since attendance.Date
+	// Resumes lets a retry take the result of a run that has outlasted the first request, as it always does for a Refold.
+	Resumes bool
 }
 
 // SettleStore is a Store whose reads see the latest committed data, and not data that is a few seconds old.
@@ -68,6 +70,8 @@ type settling struct {
 	reached func(employee string)
 	// compared, if it is set, replaces inputDates, because notes vouch for the other dates.
 	compared *checked.Dates
+	// banked, unless it is zero, is the Since of the whole settlement, which its parts do not have.
+	banked attendance.Date
 	// neighbours says that the employees being settled are one whole page of everyone.
 	neighbours bool
 }
@@ -89,6 +93,7 @@ func (s *settling) inputDates() (from, to attendance.Date) {
 
 func (s *settling) run(ctx context.Context) error {
 	if s.Since != 0 {
+		s.banked = s.Since
 		if err := s.settleBefore(ctx, s.Since, func(Span) []string { return s.Only }); err != nil {
 			return err
 		}
@@ -245,7 +250,7 @@ func (s *settling) outdated(ctx context.Context, employees []string) ([]Span, er
 func (s *settling) pendingSpans(sheet *Sheet, employees []string) (spans []Span) {
 	today := attendance.DateOf(s.clock().UTC())
 	banks := bank.Exists(sheet.RuleSet.Settings)
-	banked := min(today-emptyBack, cmp.Or(s.Since, today))
+	banked := min(today-emptyBack, cmp.Or(s.banked, today))
 	first := s.From
 	// An adjustment is paid on the first open date, however many closed periods lie in between.
 	for first > today-emptyBack && sheet.closed(first-1) {

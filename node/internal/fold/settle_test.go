@@ -197,3 +197,23 @@ func TestAPersonsChangedDatesAreFoldedTogether(t *testing.T) {
 		t.Errorf("in a company with a bank, a settlement takes %v of the queued refold %v", got, spans[0])
 	}
 }
+
+func TestARetryTakesTheResultOfASettlementThatResumes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		company, date := ownedBy("b"), attendance.DateOf(time.Now().UTC())-60
+		m := newModel(company)
+		m.took = time.Second
+		m.employee(company, "anna").known = true
+		n := startNode(t, m, nil)
+		defer n.close()
+		s := Settlement{Home: "eu-west", Company: company, From: date, To: date, Only: []string{"anna"}, Resumes: true}
+		if n.Settle(t.Context(), s, time.Millisecond).Done {
+			t.Fatal("a transaction of a second is done after a millisecond")
+		}
+		time.Sleep(time.Minute)
+		n.set(func() { n.level = region.NoBackground }) // no new run can start
+		if !n.Settle(t.Context(), s, time.Millisecond).Done || n.Settle(t.Context(), s, time.Millisecond).Done {
+			t.Error("the parked result must answer one retry, and only one")
+		}
+	})
+}

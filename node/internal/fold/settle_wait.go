@@ -24,7 +24,7 @@ const (
 	// bounds those of one company, and allows for an export and a closing.
 	maxParked        = 32
 	parkedPerCompany = 2
-	// parkedFor is how long the result of a finished Refold is kept for a retry of its request.
+	// parkedFor is how long the result of a settlement that resumes is kept for a retry of its request.
 	parkedFor = 15 * time.Minute
 	// longestSettlement is the timeout of a settlement, which an overloaded node might otherwise never finish.
 	longestSettlement = 6 * time.Hour
@@ -45,8 +45,8 @@ type settleRun struct {
 //
 // A large company can take longer than a request may last. Its settlement is then parked: it continues in the background,
 // and the next request for the same days on this node waits for it. That request then settles the days again, which finds
-// little to do, because a parked settlement does not cover the changes that were made after it checked a day. Only a Refold
-// takes the parked result, once, since it would never get faster, and a closing pays later changes as adjustments.
+// little to do, because a parked settlement does not cover the changes that were made after it checked a day. Only a settlement
+// that resumes takes the parked result, once, since it would never get faster. A closing pays later changes as adjustments.
 func (f *Folder) Settle(ctx context.Context, s Settlement, patience time.Duration) Settled {
 	waiting, stop := context.WithTimeout(ctx, patience)
 	defer stop()
@@ -55,7 +55,7 @@ func (f *Folder) Settle(ctx context.Context, s Settlement, patience time.Duratio
 		if !ended {
 			f.park(earlier)
 		}
-		if !ended || s.Refold {
+		if !ended || s.resumes() {
 			return earlier.result(ended)
 		}
 	}
@@ -73,6 +73,8 @@ func (f *Folder) Settle(ctx context.Context, s Settlement, patience time.Duratio
 	}
 	return run.result(ended)
 }
+
+func (s *Settlement) resumes() bool { return s.Refold || s.Resumes }
 
 // await reports whether the run ends before ctx does.
 func (r *settleRun) await(ctx context.Context) bool {
@@ -167,11 +169,11 @@ func (f *Folder) unpark(s *Settlement) *settleRun {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.parked = slices.DeleteFunc(f.parked, func(r *settleRun) bool {
-		return r.over() && (r.err != nil || !r.Refold || time.Since(r.endedAt) > parkedFor)
+		return r.over() && (r.err != nil || !r.resumes() || time.Since(r.endedAt) > parkedFor)
 	})
 	for i, r := range f.parked {
 		if r.Home == s.Home && r.Company == s.Company && r.From == s.From && r.To == s.To && r.Refold == s.Refold &&
-			r.Balances == s.Balances && r.Since == s.Since && r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {
+			r.Resumes == s.Resumes && r.Balances == s.Balances && r.Since == s.Since && r.After == s.After && r.Until == s.Until && slices.Equal(r.Only, s.Only) {
 			f.parked = slices.Delete(f.parked, i, i+1)
 			return r
 		}

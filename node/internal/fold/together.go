@@ -65,7 +65,7 @@ func (o *Outcome) drop(isDropped func(DayKey) bool) {
 // withQueued returns the span of one person's rows and of her queued refolds, and whether any of those refolds lies beyond the rows.
 //
 // A refold may have no beginning. So it counts for the last emptyBack days, and before those only as far as the fold's first altered
-// date can exchange overtime with it. The span then goes back as far again, and its fold decides whether that is enough.
+// date can exchange overtime with it. The span then goes back another emptyBack days, and its fold decides whether that is enough.
 func (s *Sheet) withQueued(rows []*Row, altered, today attendance.Date) (span Span, isWider bool) {
 	needed := min(today-emptyBack, altered-bank.WeekReach)
 	taken := needed

@@ -11,6 +11,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
@@ -34,18 +35,23 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*c
 	if err := db.permitChange(ctx, r, c); err != nil {
 		return nil, err
 	}
-	if err := db.foldFirst(ctx, r, change.EntersBank(c)); err != nil {
+	if err := db.foldFirst(ctx, r, fold.Settlement{Only: change.EntersBank(c)}); err != nil {
 		return nil, err
 	}
 	a := attempt{db: db, r: r, needs: &needs, change: c, folded: r.FoldedFirst}
 	if a.folded == nil {
 		a.folded = make(map[string]bool)
 	}
-	_, isUpgrade := c.(change.Upgrade)
 	l := controlLane
+	if _, isUpgrade := c.(change.Upgrade); isUpgrade {
+		l = backgroundLane
+		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company)); err != nil {
+			return nil, err
+		}
+	}
 	for {
-		// A closing, an upgrade and a check of many people's used hours take a large company longer than the other lane allows.
-		if needs.Closing != nil || isUpgrade || (a.plan != nil && a.plan.Banking.Unsettled && len(a.unfolded) > bank.PageSize) {
+		// Closing a period and checking the used hours of many people take a large company longer than the other lane allows.
+		if needs.Closing != nil || (a.plan != nil && a.plan.Banking.Unsettled && len(a.unfolded) > bank.PageSize) {
 			l = backgroundLane
 		}
 		if err = db.withCompanyLock(ctx, l.at(string(r.Home)), r.Company, a.run); err != nil || len(a.unfolded) == 0 {
@@ -78,6 +84,8 @@ type attempt struct {
 	needs  *change.Needs
 	change change.Change
 	folded map[string]bool // the people whose days have been brought up to date for the request
+	// unrecorded is what an upgrade has found before it took the company's lock.
+	unrecorded unrecorded
 
 	plan     *change.Plan
 	unfolded []string // the people for whom that must be done before the plan can be written
@@ -102,7 +110,9 @@ func (a *attempt) run(ctx context.Context, v *companyView, lock sheetLock) (err 
 	if err := a.write(ctx, v, lock); err != nil {
 		return err
 	}
-	if banking.Unsettled {
+	if banking.Unsettled && a.plan.Upgrades != nil {
+		err = a.db.settleStored(ctx, v, &a.unrecorded)
+	} else if banking.Unsettled {
 		err = a.db.checkUsedHours(ctx, v, users)
 	}
 	if err == nil && a.r.DryRun {
@@ -187,9 +197,6 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 	}
 	if plan.Upgrades != nil {
 		if err := putRecords(ctx, v.tx, v.deployed, plan.Upgrades, []string{v.home}, []string{v.company}); err != nil {
-			return err
-		}
-		if err := db.settleStored(ctx, v, plan); err != nil {
 			return err
 		}
 	}

@@ -53,10 +53,10 @@ func (v *companyView) bankUsersOf(ctx context.Context, refolds []fold.Span) (use
 	return users, err
 }
 
-// foldFirst brings some people's open dates up to date, and folds their queued changes. Otherwise a change could reach a day before the
+// foldFirst brings the open dates of days.Only up to date, and folds their queued changes. Otherwise a change could reach a day before the
 // hours that it had banked were ever stored, and so before they could be settled.
-func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []string) error {
-	if len(employees) == 0 {
+func (db *DB) foldFirst(ctx context.Context, r *change.Request, days fold.Settlement) error {
+	if len(days.Only) == 0 {
 		return nil
 	}
 	return db.withHome(ctx, r.Company, func(home region.Name) error {
@@ -65,15 +65,15 @@ func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []stri
 		if err != nil {
 			return err
 		}
-		days := fold.Settlement{Home: home, Company: r.Company, Only: employees, From: today, To: today, Since: first}
+		days := fold.Settlement{Home: home, Company: r.Company, Only: days.Only, From: today, To: today, Since: first, Resumes: days.Resumes}
 		if r.Settle == nil {
 			return days.Run(ctx, Present{db})
 		}
 		if r.Settle(days) {
 			return nil
 		}
-		who := employees[0]
-		if others := len(employees) - 1; others > 0 {
+		who := days.Only[0]
+		if others := len(days.Only) - 1; others > 0 {
 			who += fmt.Sprintf(" and %d more", others)
 		}
 		return punch.Retryable(punch.Unavailable, time.Second,
@@ -84,41 +84,50 @@ func (db *DB) foldFirst(ctx context.Context, r *change.Request, employees []stri
 // foldBankUsers is foldFirst before a change that can re-rate the people's hours. If that fails, it insists only on those in debt,
 // whose time off may have used hours that no day has stored yet. So a node that sheds its background work still corrects the others.
 func (db *DB) foldBankUsers(ctx context.Context, r *change.Request, employees []string) error {
-	if db.foldFirst(ctx, r, employees) == nil {
+	if db.foldFirst(ctx, r, fold.Settlement{Only: employees}) == nil {
 		return nil
 	}
 	set, err := db.RuleSet(ctx, r.Company)
 	if err != nil {
 		return err
 	}
-	if _, err := attendance.NewRules(*set); err != nil {
-		return nil //nolint:nilerr // such rules bank no hours, and the change may be their repair
+	if _, broken := attendance.NewRules(*set); broken != nil {
+		return nil // such rules bank no hours, and the change may be their repair
 	}
-	var debtors []string
-	for page := range slices.Chunk(employees, bank.PageSize) {
-		var found []string
-		err := db.readCurrent(ctx, r.Company, func(ctx context.Context, v *companyView) (err error) {
-			found, err = db.bankDebtors(ctx, v, page)
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		debtors = append(debtors, found...)
+	debtors, err := db.selectBankUsers(db.readsOf(ctx, r.Company), employees, (*bank.Account).MayLackHours)
+	if err != nil {
+		return err
 	}
-	return db.foldFirst(ctx, r, debtors)
+	return db.foldFirst(ctx, r, fold.Settlement{Only: debtors, Resumes: true})
 }
 
-// bankDebtors returns those of a page of employees who have taken or booked more time off than their stored days cover.
-func (db *DB) bankDebtors(ctx context.Context, v *companyView, page []string) (debtors []string, _ error) {
+// reads runs each of the reads of some work, because a single one cannot last long enough for a large company.
+type reads func(read func(context.Context, *companyView) error) error
+
+func (db *DB) readsOf(ctx context.Context, company string) reads {
+	return func(read func(context.Context, *companyView) error) error { return db.readCurrent(ctx, company, read) }
+}
+
+// selectBankUsers returns the employees whose accounts, with all time off that is booked, meet a condition.
+func (db *DB) selectBankUsers(run reads, employees []string, meets func(*bank.Account) bool) (selected []string, _ error) {
 	today := dateOf(time.Now())
-	accounts, err := db.bookedBanks(ctx, v, bank.Query{Company: v.company, Only: page, From: today, To: attendance.MaxDate, Today: today, Limit: bank.PageSize})
-	for _, a := range accounts {
-		if a.Statement(attendance.MaxDate, attendance.MaxDate).End.Debt > 0 {
-			debtors = append(debtors, a.Employee)
+	q := bank.Query{From: today, To: attendance.MaxDate, Today: today, Limit: bank.PageSize}
+	for q.Only = range slices.Chunk(employees, q.Limit) {
+		var accounts []*bank.Account
+		if err := run(func(ctx context.Context, v *companyView) (err error) {
+			q.Company = v.company
+			accounts, err = db.bookedBanks(ctx, v, q)
+			return err
+		}); err != nil {
+			return nil, err
+		}
+		for _, a := range accounts {
+			if meets(a) {
+				selected = append(selected, a.Employee)
+			}
 		}
 	}
-	return debtors, err
+	return selected, nil
 }
 
 // checkUsedHours is for a company that records no settled hours yet. It folds the users' days in memory after a plan has been written,

@@ -23,7 +23,8 @@ func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) err
 	p := &plan.Period.Period
 	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
 	if plan.Banking.Unsettled {
-		if err := db.checkPaidOnce(p.From, p.To, func(read viewRead) error { return read(ctx, v) }); err != nil {
+		locked := func(read func(context.Context, *companyView) error) error { return read(ctx, v) }
+		if err := db.checkPaidOnce(locked, p.From, p.To); err != nil {
 			return err
 		}
 	}

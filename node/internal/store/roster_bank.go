@@ -31,6 +31,7 @@ const (
 )
 
 const (
+	nextSeqSQL         = `SELECT t.next_seq FROM timesheets AS t WHERE HERE(t)`
 	inBank             = ` AND t.document LIKE '%` + bank.Marker + `%'`
 	bankDaysSQL        = daysOfAccountsSQL + inBank
 	bankAdjustmentsSQL = `SELECT t.employee_id, t.work_date, t.document FROM adjustments AS t WHERE HERE(t) AND ` + ofEmployee + inBank + ` ORDER BY t.seq`
@@ -100,7 +101,7 @@ func (r *bankRead) readPeople(ctx context.Context, v *companyView) error {
 	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { stored = *s })
 	v.queuePeriods(&r.periods)
 	if v.from == v.home { // the feed of a moving company is in two regions, and cannot vouch for a subtotal
-		each(v.queue(`SELECT t.next_seq FROM timesheets AS t WHERE HERE(t)`), pgx.RowTo[int64], func(seq *int64) { r.nextSeq = *seq })
+		each(v.queue(nextSeqSQL), pgx.RowTo[int64], func(seq *int64) { r.nextSeq = *seq })
 	}
 	sql := `SELECT ` + staffColumns + ` FROM employees AS e WHERE HERE(e) AND e.employee_id > $4`
 	args := []any{r.After, r.Limit}

@@ -5,84 +5,111 @@ import (
 	"context"
 	"encoding/json/v2"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/access"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
-	"github.com/punchclock/punchclock/node/internal/timesheet"
+	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
+	"github.com/punchclock/punchclock/node/internal/zone"
 )
 
-// Folds record no settled hours until a company has the newest rules. The upgrade then finds those hours in the adjustments and the
-// feed, and until then no run may pay them again.
+// Folds record no settled hours until a company has the newest rules. The upgrade then finds those hours in the feed, and until then
+// no run may pay them again.
 
 const (
 	// upgradeBeganSQL finds when the database got the first migration after those of release 0.7.
 	upgradeBeganSQL = `SELECT max(tstamp)::timestamptz FROM goose_db_version WHERE version_id = 40 AND is_applied`
 
-	adjustmentsMadeSQL = `SELECT t.employee_id, t.seq, t.made_at, t.document FROM adjustments AS t WHERE HERE(t) AND ` + ofEmployee
-
-	// dayVersionsSQL reads all versions of the days that have changed since $5, and of those from the date $6 on.
-	dayVersionsSQL = `SELECT t.employee_id, t.seq, t.changed_at, t.document FROM changes AS t
-		WHERE HERE(t) AND ` + ofEmployee + ` AND t.kind = 'day' AND (t.employee_id, t.work_date) IN (
+	// dayVersionsSQL reads all versions of the days that have been adjusted, have changed since $5, or lie on or after the date $6.
+	dayVersionsSQL = `SELECT t.employee_id, t.kind, t.changed_at, t.document FROM changes AS t
+		WHERE HERE(t) AND ` + ofEmployee + ` AND t.kind IN ('day', 'adjustment') AND (t.employee_id, t.work_date) IN (
 			SELECT c.employee_id, c.work_date FROM changes AS c
-			WHERE HERE(c) AND c.employee_id = ANY ($4::text[]) AND (c.changed_at >= $5 OR c.work_date >= $6))
+			WHERE HERE(c) AND c.employee_id = ANY ($4::text[]) AND (c.kind = 'adjustment' OR c.changed_at >= $5 OR c.work_date >= $6))
 		ORDER BY t.seq`
+
+	timeOffBookedSQL = `SELECT t.employee_id, t.date, max(t.changed_at) FROM absences AS t
+		WHERE HERE(t) AND ` + ofEmployee + ` AND t.kind = '` + attendance.BankedOvertime + `' GROUP BY 1, 2`
 )
 
-// unrecorded says which of a company's stored changes can have hours to settle: those that were made since the upgrade began, and
-// those that are certain to be unpaid. Any other change of an open date may have been paid, because many companies never close a run.
+// unrecorded says where a company can have settled hours without a record. It is zero if the company needs no such search.
 type unrecorded struct {
-	began     time.Time
-	unpaid    attendance.Date // the first date that no run has paid
-	periods   []payperiod.Period
-	employees []string // those who use the bank
+	began   time.Time       // when the upgrade began
+	unpaid  attendance.Date // the first date of the pay period that was running then
+	periods []payperiod.Period
+	nextSeq int64 // of the feed, before the search
+
+	users []string // the people who use the bank
+	// suspects are those of them who are in debt, or from whom an open run's adjustment takes hours. The others have further hours that
+	// cover their time off, so none is compensated twice.
+	suspects []string
 }
 
-// readUnrecorded gets the plan of the company's upgrade. It finds no employees if that has no hours to settle.
-func readUnrecorded(ctx context.Context, v *companyView, plan *change.Plan) (u unrecorded, err error) {
-	if plan.Upgrades == nil || !plan.Banking.Unsettled {
-		return u, nil
+// counts reports whether a change is taken to be unpaid. An older change of an open date may have been paid, because many companies
+// never close a run.
+func (u *unrecorded) counts(s *bank.Stored) bool {
+	isAdjustment := s.PaidOn != s.Date
+	return !s.At.Before(u.began) || s.PaidOn >= u.unpaid || (isAdjustment && !isClosed(u.periods, s.PaidOn))
+}
+
+func (db *DB) findUnrecorded(run reads) (u unrecorded, err error) {
+	if err := run(u.read); err != nil {
+		return u, err
 	}
-	u.unpaid = plan.Upgrades.NewestRulesFrom()
-	v.queuePeriods(&u.periods)
-	each(v.tx.Queue(upgradeBeganSQL), pgx.RowTo[time.Time], func(began *time.Time) { u.began = *began })
-	u.employees, err = v.collect(ctx, pgx.RowTo[string], bankUsersSQL(``))
-	slices.Sort(u.employees)
+	u.suspects, err = db.selectBankUsers(run, u.users, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
 	return u, err
 }
 
-// foreseeUnrecorded is readUnrecorded for an upgrade that would be made now.
-func (db *DB) foreseeUnrecorded(ctx context.Context, v *companyView) (unrecorded, error) {
-	request := &change.Request{Company: v.company, By: access.Operator("upgrade")}
-	needs, err := request.Needs(change.Upgrade{})
-	if err != nil {
-		return unrecorded{}, err
+// read fills in all but the suspects.
+func (u *unrecorded) read(ctx context.Context, v *companyView) error {
+	*u = unrecorded{}
+	var stored storedSettings
+	v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { stored = *s })
+	if err := v.tx.Flush(ctx); err != nil || !bank.IsUnsettled(stored.versions, stored.record.Rules) {
+		return err
 	}
-	plan, err := db.decide(ctx, v, request, &needs, change.Upgrade{})
-	if err != nil {
-		return unrecorded{}, err
+	profile := defaultProfile()
+	v.queueStoredProfile(&profile)
+	v.queuePeriods(&u.periods)
+	each(v.queue(nextSeqSQL), pgx.RowTo[int64], func(seq *int64) { u.nextSeq = *seq })
+	each(v.tx.Queue(upgradeBeganSQL), pgx.RowTo[time.Time], func(began *time.Time) { u.began = *began })
+	into(&u.users, pgx.RowTo[string], v.queue(bankUsersSQL(``)))
+	if err := v.tx.Flush(ctx); err != nil {
+		return err
 	}
-	return readUnrecorded(ctx, v, plan)
-}
-
-// settleStored records the settled hours that folds have missed. It is part of the company's upgrade.
-func (db *DB) settleStored(ctx context.Context, v *companyView, plan *change.Plan) error {
-	u, err := readUnrecorded(ctx, v, plan)
+	slices.Sort(u.users)
+	then := (&board.Company{Settings: stored.versions}).On(dateOf(u.began))
+	loc, err := zone.Load(then.Zone)
 	if err != nil {
 		return err
 	}
-	for page := range slices.Chunk(u.employees, bank.PageSize) {
-		records, _, err := db.missedRecords(ctx, v, &u, page)
+	calendar := payroll.Calendar{PayPeriod: profile.PayPeriod, WeekStart: time.Weekday(then.WeekStart), Stored: u.periods}
+	u.unpaid = calendar.On(board.Today(u.began, then, loc)).From
+	return nil
+}
+
+// settleStored records the settled hours that folds have missed. It is part of the company's upgrade, and runs under its lock. The
+// search has run without that lock, so everybody whose records have changed since is a suspect too.
+func (db *DB) settleStored(ctx context.Context, v *companyView, u *unrecorded) error {
+	employees := slices.Clone(u.suspects)
+	var employee string
+	db.planForArguments(v)
+	changed := v.queue(changedDatesSQL, u.users, u.nextSeq, attendance.MinDate.Time(), attendance.MaxDate.Time())
+	forEach(changed, []any{&employee, nil, nil}, func() error {
+		employees = append(employees, employee)
+		return nil
+	})
+	if err := v.tx.Flush(ctx); err != nil {
+		return err
+	}
+	for page := range slices.Chunk(distinct(employees), bank.PageSize) {
+		records, _, err := db.missedRecords(ctx, v, u, page)
 		if err != nil {
 			return err
 		}
@@ -94,28 +121,19 @@ func (db *DB) settleStored(ctx context.Context, v *companyView, plan *change.Pla
 }
 
 // CheckPaidOnce is for a company with a bank that has yet to get the newest rules. It refuses dates that would pay used hours again.
-func (db *DB) CheckPaidOnce(ctx context.Context, home, company string, from, to attendance.Date) error {
-	return db.checkPaidOnce(from, to, func(read viewRead) error {
-		_, err := db.readCompany(ctx, home, company, board.Look{Fresh: true}, read)
-		return err
-	})
+func (db *DB) CheckPaidOnce(ctx context.Context, company string, from, to attendance.Date) error {
+	return db.checkPaidOnce(db.readsOf(ctx, company), from, to)
 }
 
-type viewRead = func(context.Context, *companyView) error
-
-// checkPaidOnce passes each of its reads to run, because one read cannot last long enough for a large company.
-func (db *DB) checkPaidOnce(from, to attendance.Date, run func(viewRead) error) error {
-	var u unrecorded
-	if err := run(func(ctx context.Context, v *companyView) (err error) {
-		u, err = db.foreseeUnrecorded(ctx, v)
-		return err
-	}); err != nil {
+func (db *DB) checkPaidOnce(run reads, from, to attendance.Date) error {
+	u, err := db.findUnrecorded(run)
+	if err != nil {
 		return err
 	}
 	inRange := func(date attendance.Date) bool { return from <= date && date <= to }
-	for page := range slices.Chunk(u.employees, bank.PageSize) {
+	for page := range slices.Chunk(u.suspects, bank.PageSize) {
 		var records settledRecords
-		var histories map[string]bank.History
+		var histories map[string]*bank.History
 		if err := run(func(ctx context.Context, v *companyView) (err error) {
 			records, histories, err = db.missedRecords(ctx, v, &u, page)
 			return err
@@ -132,61 +150,46 @@ func (db *DB) checkPaidOnce(from, to attendance.Date, run func(viewRead) error) 
 	return nil
 }
 
-// missedRecords returns the records that a page of employees lacks, and the histories from which they follow. It reads the versions of
-// days only for those in debt. The others have further hours that cover their time off, so none is compensated twice.
-func (db *DB) missedRecords(ctx context.Context, v *companyView, u *unrecorded, page []string) (settledRecords, map[string]bank.History, error) {
-	debtors, err := db.bankDebtors(ctx, v, page)
-	if err != nil {
-		return nil, nil, err
+// missedRecords returns the records that a page of employees lacks, and the histories from which they follow.
+func (db *DB) missedRecords(ctx context.Context, v *companyView, u *unrecorded, page []string) (settledRecords, map[string]*bank.History, error) {
+	histories := make(map[string]*bank.History)
+	for _, employee := range page {
+		histories[employee] = &bank.History{BookedAt: make(map[attendance.Date]time.Time)}
 	}
-	histories := make(map[string]bank.History)
-	u.queueAdjustments(v, page, histories)
-	u.queueDayVersions(v, debtors, histories)
+	var employee, kind, document string
+	var date, at time.Time
+	forEach(v.queue(timeOffBookedSQL, page), []any{&employee, &date, &at}, func() error {
+		histories[employee].BookedAt[dateOf(date)] = at
+		return nil
+	})
+	latest := make(map[fold.DayKey]*attendance.Day)
+	forEach(v.queue(dayVersionsSQL, page, u.began, u.unpaid.Time()), []any{&employee, &kind, &at, &document}, func() error {
+		day, paidOn, err := decodeVersion(fold.ChangeKind(kind), document)
+		if err != nil {
+			return unknownDocument("changes", v.company, err)
+		}
+		key := fold.DayKey{Employee: employee, Date: day.Date}
+		if s := (bank.Stored{Date: day.Date, PaidOn: paidOn, At: at}); u.counts(&s) {
+			s.Change = bank.ChangeOf(cmp.Or(latest[key], new(attendance.Day)), day)
+			histories[employee].Stored = append(histories[employee].Stored, s)
+		}
+		latest[key] = day
+		return nil
+	})
 	if err := v.tx.Flush(ctx); err != nil {
 		return nil, nil, err
-	}
-	for history := range maps.Values(histories) {
-		slices.SortFunc(history, func(x, y bank.Stored) int { return cmp.Compare(x.Seq, y.Seq) })
 	}
 	records, err := db.settledBy(ctx, v, histories, (*bank.Account).SettleStored)
 	return records, histories, err
 }
 
-func (u *unrecorded) queueAdjustments(v *companyView, employees []string, histories map[string]bank.History) {
-	var employee, document string
-	var s bank.Stored
-	forEach(v.queue(adjustmentsMadeSQL, employees), []any{&employee, &s.Seq, &s.At, &document}, func() error {
-		var a fold.Adjustment
-		if err := json.Unmarshal([]byte(document), &a); err != nil {
-			return unknownDocument("adjustments", v.company, err)
-		}
-		if !s.At.Before(u.began) || !isClosed(u.periods, a.BookedOn) {
-			s.Change = bank.Adjusted(&a.Day, new(timesheet.OfAdjustment(&a)))
-			s.Date = a.WorkDate
-			s.PaidOn = a.BookedOn
-			histories[employee] = append(histories[employee], s)
-		}
-		return nil
-	})
-}
-
-func (u *unrecorded) queueDayVersions(v *companyView, employees []string, histories map[string]bank.History) {
-	latest := make(map[fold.DayKey]*attendance.Day)
-	var employee, document string
-	var s bank.Stored
-	forEach(v.queue(dayVersionsSQL, employees, u.began, u.unpaid.Time()), []any{&employee, &s.Seq, &s.At, &document}, func() error {
-		day := new(attendance.Day)
-		if err := decodeDay(day, document); err != nil {
-			return unknownDocument("changes", v.company, err)
-		}
-		key := fold.DayKey{Employee: employee, Date: day.Date}
-		if !s.At.Before(u.began) || day.Date >= u.unpaid {
-			s.Change = bank.ChangeOf(cmp.Or(latest[key], new(attendance.Day)), day)
-			s.Date = day.Date
-			s.PaidOn = day.Date
-			histories[employee] = append(histories[employee], s)
-		}
-		latest[key] = day
-		return nil
-	})
+// decodeVersion returns the day in an entry of the feed, and the date that selects the run which pays it.
+func decodeVersion(kind fold.ChangeKind, document string) (*attendance.Day, attendance.Date, error) {
+	var a fold.Adjustment
+	if kind == fold.ChangeAdjustment {
+		err := json.Unmarshal([]byte(document), &a)
+		return &a.Day, a.BookedOn, err
+	}
+	err := decodeDay(&a.Day, document)
+	return &a.Day, a.Day.Date, err
 }

@@ -106,7 +106,7 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	export := func(day int) string {
 		return fmt.Sprintf("GET /v1/payroll/export?format=csv&from=%s&to=%[1]s", s.DateIn(day))
 	}
-	const longAgo, running, removed, rerated = -60, -5, -40, -50
+	const longAgo, running, removed, rerated = -60, -10, -40, -50
 	clockOuts := make(map[int]string)
 	for _, day := range []int{longAgo, running, removed, rerated} {
 		clockOuts[day] = s.enterWork("ben", day, 6)
@@ -120,7 +120,10 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	s.wantBank("after the first approval", 7)
 	s.payAsTheOldRelease(running)
 	s.wantBank("after the second approval", 3)
-	insertRows(s, `UPDATE changes SET changed_at = changed_at - interval '3650 days' WHERE company_id = $1`)
+	insertRows(s, `UPDATE absences SET changed_at = changed_at - interval '10 days' WHERE company_id = $1`)
+	insertRows(s, `UPDATE changes SET changed_at = changed_at - interval '9 days' WHERE company_id = $1`)
+	// The upgrade began in the previous pay period.
+	insertRows(s, `UPDATE goose_db_version SET tstamp = now() - interval '8 days' WHERE $1::text <> ''`)
 	s.wantOvertime("ben", longAgo, longAgo, "2=4.00 regular_hours=2.00")
 	Call[object](s, s.Token, export(running), nil, 503)
 
@@ -146,4 +149,38 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	leave(14)
 	s.wantOvertime("ben", removed+1, removed+5, "")
 	s.wantBank("after the removed hours were entered again", 7)
+}
+
+func TestTheRaiseDoesNotTakeLaterTimeOffFromPay(t *testing.T) {
+	t.Parallel()
+	s := newShopBeforeTheRaise(t, "ben", "mia")
+	s.given(s.banksOnRequest())
+	s.enterWork("ben", -10, 6)
+	s.Post("/v1/corrections", s.rushOrder(-10, "requested-time-off"))
+	s.given("absences employee,kind,date ben,banked_overtime,<-5>")
+	s.wantBank("at first", 3)
+	s.payAsTheOldRelease(-10)
+	s.wantBank("after the approval", -1)
+	s.given("absences employee,kind,from,to ben,banked_overtime,<-4>,<-3>")
+
+	s.raiseAndAwaitCorrection()
+	s.wantOvertime("ben", -10, -10, "2=3.00 regular_hours=2.00")
+	s.wantBank("with two hours taken in advance", -2)
+}
+
+func TestTheRaiseSettlesHoursFromBeforeTheBanksNewFirstDate(t *testing.T) {
+	t.Parallel()
+	s := newShopBeforeTheRaise(t, "ben", "mia")
+	s.given(s.payRules(-70, twiceAfterTwoHours+","+banksHourForHour), s.payRules(-2, twiceAfterTwoHours+","+banksHourForHour))
+	s.enterWork("ben", -10, 6)
+	s.given("absences employee,kind,date ben,banked_overtime,<-5>")
+	s.wantBank("at first", 3)
+	insertRows(s, `UPDATE settings SET document = (document::jsonb #- '{pay,overtime_bank}')::text, changed_at = now()
+		WHERE company_id = $1 AND effective_from = $2::text::date`, s.DateIn(-70))
+	s.payAsTheOldRelease(-10)
+	s.wantBank("without the earlier bank", -1)
+
+	s.raiseAndAwaitCorrection()
+	s.wantOvertime("ben", -10, -10, "2=3.00 regular_hours=2.00")
+	s.wantBank("after the upgrade", 0)
 }

@@ -56,7 +56,10 @@ type Changes map[attendance.Date]Change
 
 // withdraws reports whether the day loses banked hours or gets them on other terms.
 func (c Change) withdraws() bool {
-	difference := summary.SubtractBanked(c.After.Banking, c.Before.Banking)
+	return losesTimeOff(summary.SubtractBanked(c.After.Banking, c.Before.Banking))
+}
+
+func losesTimeOff(difference []attendance.Banked) bool {
 	return slices.ContainsFunc(difference, func(b attendance.Banked) bool { return b.TimeOffSeconds < 0 })
 }
 

@@ -105,12 +105,12 @@ func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 // settledAfterwards is paidWithOffsets for an account whose days some folds have stored without settling any hours.
 func settledAfterwards(t *testing.T, taken int64, closed []ledger.Dates, folds ...[]attendance.Day) string {
 	t.Helper()
-	var history bank.History
+	history := new(bank.History)
 	latest := make(map[attendance.Date]attendance.Day)
 	for i, days := range folds {
 		for _, day := range days {
 			change := bank.ChangeOf(new(latest[day.Date]), &day)
-			history = append(history, bank.Stored{Change: change, Date: day.Date, PaidOn: day.Date, At: time.Unix(int64(i), 0)})
+			history.Stored = append(history.Stored, bank.Stored{Change: change, Date: day.Date, PaidOn: day.Date, At: time.Unix(int64(i), 0)})
 			latest[day.Date] = day
 		}
 	}
@@ -144,6 +144,20 @@ func TestHoursThatAreSettledAfterwardsFollowOvertimeThatWasFoldedApart(t *testin
 		if got, want := settledAfterwards(t, 4, nil, folds...), "0=16 balance=0"; got != want {
 			t.Errorf("%s: got %s, want %s", name, got, want)
 		}
+	}
+}
+
+func TestLaterWorkDoesNotHideThatACorrectionHasRemovedHours(t *testing.T) {
+	on := func(days attendance.Date, day attendance.Day) attendance.Day {
+		day.Date += days
+		return day
+	}
+	got := settledAfterwards(t, 4, nil,
+		[]attendance.Day{dayWith(10), on(1, dayWith(6, hoursAt{4, 2, 1}))},
+		[]attendance.Day{dayWith(6), on(1, dayWith(10))},
+		[]attendance.Day{on(4, dayWith(8))})
+	if want := "0=24 balance=-4"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
