@@ -130,6 +130,9 @@ func (a *API) beginReport(c *call, p *parameters, reads reportReads) (*reportRea
 	r.query.To = dates.To
 	r.run = payroll.Export{From: dates.From, To: dates.To, Group: group}
 	err := a.deps.Homes.AtHome(c.ctx, r.query.Company, func(home string) error { return r.prepare(c, home) })
+	if err == nil && reads == theirLists {
+		err = a.checkPaidOnce(c, &r.company, r.runQuery())
+	}
 	if err == nil && reads != onlyPeople && bank.Exists(r.company.Settings) {
 		r.run.Pay, err = a.payRun(c, &r.company, r.runQuery())
 	}

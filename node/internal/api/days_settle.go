@@ -105,6 +105,15 @@ func (a *API) payRun(c *call, co *company, q store.RunQuery) (run payable.Run, e
 	return run, err
 }
 
+// checkPaidOnce refuses figures that would pay used hours again, which is only possible until a company with a bank has the newest rules.
+func (a *API) checkPaidOnce(c *call, co *company, q store.RunQuery) error {
+	if !bank.IsUnsettled(co.Settings, co.Upgrades) {
+		return nil
+	}
+	q.Company = c.caller.Company
+	return a.store.CheckPaidOnce(c.ctx, q)
+}
+
 // mayBePending reports whether anyone's days up to a date may be waiting for a refold.
 func (a *API) mayBePending(c *call, home string, to attendance.Date) bool {
 	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, pagePatience)

@@ -117,13 +117,15 @@ func (a *API) beginExport(c *call, q exportQuery) (*feed.Export, error) {
 		days := fold.Settlement{From: q.From, To: q.To, Balances: q.What == "totals"}
 		covered := a.settle(c, home, reliance{Settlement: days, patience: settlePatience, payouts: pays && bank.Exists(co.Settings)})
 		complete.Unchecked = payroll.Unchecked(covered.Settled)
-		if pays && bank.IsUnsettled(co.Settings, co.Upgrades) {
-			return a.store.CheckPaidOnce(c.ctx, q.Company, q.From, q.To)
-		}
 		return nil
 	})
 	if err != nil {
 		return nil, err
+	}
+	if pays {
+		if err := a.checkPaidOnce(c, &co, store.RunQuery{From: q.From, To: q.To}); err != nil {
+			return nil, err
+		}
 	}
 	export, err := feed.Begin(c.ctx, source, a.deps.Homes.AtHome, q.ExportQuery, complete)
 	if err == nil && pays {

@@ -38,6 +38,8 @@ func EntersBank(c Change) []string {
 type Banking struct {
 	// Past has the plan's refolds that reach a date which has begun. They can re-rate banked hours.
 	Past []fold.Span
+	// Books has the people for whom the plan books time off from the bank. It must not use hours that a queued change takes away.
+	Books []string
 	// Unsettled says that the company records no settled hours yet.
 	Unsettled bool
 }
@@ -50,6 +52,11 @@ func (d *decision) banking() (b Banking) {
 	// An upgrade and the reopening of a period fold dates again without changing their records.
 	if d.plan.Upgrades != nil || d.plan.Period.Reopened {
 		return b
+	}
+	for i := range d.plan.Absences {
+		if a := &d.plan.Absences[i]; a.New != nil && a.New.Kind == attendance.BankedOvertime {
+			b.Books = append(b.Books, a.Key.Employee)
+		}
 	}
 	for _, span := range d.plan.Refold {
 		if span.From <= attendance.DateOf(d.stored.Now.In(d.zone)) {

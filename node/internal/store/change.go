@@ -23,8 +23,8 @@ import (
 // the commit, at the price that a company's changes and folds run one at a time. A dry run returns the plan without storing it, and
 // shows it to r.Observe.
 //
-// If the plan can re-rate banked hours that somebody uses, that transaction writes nothing. Her days are then brought up to date,
-// and the change is decided again.
+// If the plan uses somebody's banked hours or can re-rate used ones, that transaction writes nothing. Her days are then brought up
+// to date, and the change is decided again.
 //
 // While the company moves to another region, the error is Unavailable.
 func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error) {
@@ -45,7 +45,7 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*c
 	l := controlLane
 	if _, isUpgrade := c.(change.Upgrade); isUpgrade {
 		l = backgroundLane
-		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company)); err != nil {
+		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company), new(RunQuery)); err != nil {
 			return nil, err
 		}
 	}
@@ -104,7 +104,8 @@ func (a *attempt) run(ctx context.Context, v *companyView, lock sheetLock) (err 
 	if err != nil {
 		return err
 	}
-	if a.unfolded = slices.DeleteFunc(slices.Clone(users.employees), func(id string) bool { return a.folded[id] }); len(a.unfolded) > 0 {
+	a.unfolded = slices.DeleteFunc(distinct(slices.Concat(users.employees, banking.Books)), func(id string) bool { return a.folded[id] })
+	if len(a.unfolded) > 0 {
 		return nil
 	}
 	if err := a.write(ctx, v, lock); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
@@ -94,7 +95,7 @@ func (db *DB) foldBankUsers(ctx context.Context, r *change.Request, employees []
 	if _, broken := attendance.NewRules(*set); broken != nil {
 		return nil // such rules bank no hours, and the change may be their repair
 	}
-	debtors, err := db.selectBankUsers(db.readsOf(ctx, r.Company), employees, (*bank.Account).MayLackHours)
+	debtors, err := db.selectBankUsers(db.readsOf(ctx, r.Company), employees, board.Selection{}, (*bank.Account).MayLackHours)
 	if err != nil {
 		return err
 	}
@@ -109,9 +110,11 @@ func (db *DB) readsOf(ctx context.Context, company string) reads {
 }
 
 // selectBankUsers returns the employees whose accounts, with all time off that is booked, meet a condition.
-func (db *DB) selectBankUsers(run reads, employees []string, meets func(*bank.Account) bool) (selected []string, _ error) {
+func (db *DB) selectBankUsers(
+	run reads, employees []string, among board.Selection, meets func(*bank.Account) bool,
+) (selected []string, _ error) {
 	today := dateOf(time.Now())
-	q := bank.Query{From: today, To: attendance.MaxDate, Today: today, Limit: bank.PageSize}
+	q := bank.Query{Among: among, From: today, To: attendance.MaxDate, Today: today, Limit: bank.PageSize}
 	for q.Only = range slices.Chunk(employees, q.Limit) {
 		var accounts []*bank.Account
 		if err := run(func(ctx context.Context, v *companyView) (err error) {

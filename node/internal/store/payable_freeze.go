@@ -24,7 +24,7 @@ func (db *DB) freeze(ctx context.Context, v *companyView, plan *change.Plan) err
 	v.thaw(p) // an open period has no records, and one that someone has put there must not be sealed
 	if plan.Banking.Unsettled {
 		locked := func(read func(context.Context, *companyView) error) error { return read(ctx, v) }
-		if err := db.checkPaidOnce(locked, p.From, p.To); err != nil {
+		if err := db.checkPaidOnce(locked, &RunQuery{From: p.From, To: p.To}); err != nil {
 			return err
 		}
 	}

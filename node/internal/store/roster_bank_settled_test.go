@@ -135,3 +135,18 @@ func TestAChangeWaitsForTheDaysOfSomeoneInDebt(t *testing.T) {
 		}
 	})
 }
+
+func TestAFirstBookingDoesNotUseHoursThatAQueuedChangePays(t *testing.T) {
+	onEveryEngine(t, func(t *testing.T, s *testStore) {
+		w := newBankWeek(newTripsAPI(s), dailyTier)
+		const timeOff = `[{"employee":"ben","date":"%s","kind":"banked_overtime","remove":%q}]`
+		w.send("POST /v1/roster/absences?rebuild=1", timeOff, w.monday+28, "yes")
+		w.bensWork(w.monday, 4, 8, 10)
+		s.rebuild(w.id, w.monday, w.monday+28)
+		w.payRules("", dailyTier, notBanking)
+		w.send("POST /v1/roster/absences?rebuild=1", timeOff, w.monday+28, "")
+		if body, _ := w.serve(w.request("owner", "GET /v1/overtime-bank?employee=ben", "")); !strings.Contains(body, `"balance_seconds":-28800,`) {
+			t.Errorf("Ben's account is %s, want his day off as an advance", body)
+		}
+	})
+}

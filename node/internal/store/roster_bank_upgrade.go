@@ -27,11 +27,13 @@ const (
 	// upgradeBeganSQL finds when the database got the first migration after those of release 0.7.
 	upgradeBeganSQL = `SELECT max(tstamp)::timestamptz FROM goose_db_version WHERE version_id = 40 AND is_applied`
 
-	// dayVersionsSQL reads all versions of the days that have been adjusted, have changed since $5, or lie on or after the date $6.
+	// dayVersionsSQL reads all versions of the days that concern the bank, have been adjusted, have changed since $5, or lie on or
+	// after the date $6.
 	dayVersionsSQL = `SELECT t.employee_id, t.kind, t.changed_at, t.document FROM changes AS t
 		WHERE HERE(t) AND ` + ofEmployee + ` AND t.kind IN ('day', 'adjustment') AND (t.employee_id, t.work_date) IN (
 			SELECT c.employee_id, c.work_date FROM changes AS c
-			WHERE HERE(c) AND c.employee_id = ANY ($4::text[]) AND (c.kind = 'adjustment' OR c.changed_at >= $5 OR c.work_date >= $6))
+			WHERE HERE(c) AND c.employee_id = ANY ($4::text[])
+				AND (c.kind = 'adjustment' OR c.changed_at >= $5 OR c.work_date >= $6 OR c.document LIKE '%` + bank.Marker + `%'))
 		ORDER BY t.seq`
 
 	timeOffBookedSQL = `SELECT t.employee_id, t.date, max(t.changed_at) FROM absences AS t
@@ -47,7 +49,7 @@ type unrecorded struct {
 
 	users []string // the people who use the bank
 	// suspects are those of them who are in debt, or from whom an open run's adjustment takes hours. The others have further hours that
-	// cover their time off, so none is compensated twice.
+	// cover their time off, so no hour is both taken and paid.
 	suspects []string
 }
 
@@ -58,11 +60,15 @@ func (u *unrecorded) counts(s *bank.Stored) bool {
 	return !s.At.Before(u.began) || s.PaidOn >= u.unpaid || (isAdjustment && !isClosed(u.periods, s.PaidOn))
 }
 
-func (db *DB) findUnrecorded(run reads) (u unrecorded, err error) {
+// findUnrecorded searches among the people whom a query selects.
+func (db *DB) findUnrecorded(run reads, q *RunQuery) (u unrecorded, err error) {
 	if err := run(u.read); err != nil {
 		return u, err
 	}
-	u.suspects, err = db.selectBankUsers(run, u.users, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
+	if q.Only != nil {
+		u.users = slices.DeleteFunc(u.users, func(id string) bool { return !slices.Contains(q.Only, id) })
+	}
+	u.suspects, err = db.selectBankUsers(run, u.users, q.Among, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
 	return u, err
 }
 
@@ -121,16 +127,16 @@ func (db *DB) settleStored(ctx context.Context, v *companyView, u *unrecorded) e
 }
 
 // CheckPaidOnce is for a company with a bank that has yet to get the newest rules. It refuses dates that would pay used hours again.
-func (db *DB) CheckPaidOnce(ctx context.Context, company string, from, to attendance.Date) error {
-	return db.checkPaidOnce(db.readsOf(ctx, company), from, to)
+func (db *DB) CheckPaidOnce(ctx context.Context, q RunQuery) error {
+	return db.checkPaidOnce(db.readsOf(ctx, q.Company), &q)
 }
 
-func (db *DB) checkPaidOnce(run reads, from, to attendance.Date) error {
-	u, err := db.findUnrecorded(run)
+func (db *DB) checkPaidOnce(run reads, q *RunQuery) error {
+	u, err := db.findUnrecorded(run, q)
 	if err != nil {
 		return err
 	}
-	inRange := func(date attendance.Date) bool { return from <= date && date <= to }
+	inRange := func(date attendance.Date) bool { return q.From <= date && date <= q.To }
 	for page := range slices.Chunk(u.suspects, bank.PageSize) {
 		var records settledRecords
 		var histories map[string]*bank.History
@@ -154,7 +160,7 @@ func (db *DB) checkPaidOnce(run reads, from, to attendance.Date) error {
 func (db *DB) missedRecords(ctx context.Context, v *companyView, u *unrecorded, page []string) (settledRecords, map[string]*bank.History, error) {
 	histories := make(map[string]*bank.History)
 	for _, employee := range page {
-		histories[employee] = &bank.History{BookedAt: make(map[attendance.Date]time.Time)}
+		histories[employee] = bank.NewHistory()
 	}
 	var employee, kind, document string
 	var date, at time.Time
@@ -173,6 +179,7 @@ func (db *DB) missedRecords(ctx context.Context, v *companyView, u *unrecorded, 
 			s.Change = bank.ChangeOf(cmp.Or(latest[key], new(attendance.Day)), day)
 			histories[employee].Stored = append(histories[employee].Stored, s)
 		}
+		histories[employee].AddTimeOff(day, at)
 		latest[key] = day
 		return nil
 	})

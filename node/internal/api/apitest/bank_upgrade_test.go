@@ -129,6 +129,9 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 
 	s.payAsTheOldRelease(rerated)
 	Call[object](s, s.Token, export(rerated), nil, 503)
+	totals := fmt.Sprintf("GET /v1/payroll/totals?from=%s&to=%[1]s", s.DateIn(rerated))
+	Call[object](s, s.Token, totals, nil, 503)
+	Call[object](s, s.Token, totals+"&team=others", nil, 200)
 	Call[object](s, s.Token, "PUT /v1/periods/twice", object{"from": s.DateIn(rerated), "to": s.DateIn(rerated), "closed": true, "accept_incomplete": true}, 503)
 
 	leave := func(hour int) {
@@ -162,6 +165,7 @@ func TestTheRaiseDoesNotTakeLaterTimeOffFromPay(t *testing.T) {
 	s.payAsTheOldRelease(-10)
 	s.wantBank("after the approval", -1)
 	s.given("absences employee,kind,from,to ben,banked_overtime,<-4>,<-3>")
+	s.given("absences employee,kind,date,remove ben,banked_overtime,<-5>,yes ben,banked_overtime,<-6>,") // the first hour is only moved
 
 	s.raiseAndAwaitCorrection()
 	s.wantOvertime("ben", -10, -10, "2=3.00 regular_hours=2.00")

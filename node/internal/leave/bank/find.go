@@ -11,11 +11,12 @@ import (
 
 // found says where the hours of a Settled record lie in some versions of its days.
 type found struct {
-	offset Offset
-	kept   map[attendance.Date][]attendance.Banked // the offset's changes of the account, by date
-	on     map[attendance.Date]int64               // the seconds that lie in each date
-	paid   int64                                   // the seconds that the work date would otherwise pay
-	gone   []attendance.Banked                     // the hours that the days no longer have
+	offset  Offset
+	kept    map[attendance.Date][]attendance.Banked // the offset's changes of the account, by date
+	on      map[attendance.Date]int64               // the seconds that lie in each date
+	paid    int64                                   // the seconds that the work date would otherwise pay
+	regular int64                                   // those of them that lie in its regular work
+	gone    []attendance.Banked                     // the hours that the days no longer have
 }
 
 func (f *found) missing() (seconds int64) {
@@ -24,6 +25,9 @@ func (f *found) missing() (seconds int64) {
 	}
 	return seconds
 }
+
+// notOvertime returns the seconds that are regular work of their date, or missing.
+func (f *found) notOvertime() int64 { return f.regular + f.missing() }
 
 // tier orders the parts of the days in which settled hours are looked for.
 type tier float64
@@ -108,6 +112,7 @@ func (all days) find(records []Settled) map[attendance.Date]*found {
 func (s *Settled) places(all days, parts map[attendance.Date][]*part) (list []*place) {
 	own := all[s.WorkDate]
 	newlyPaid := new(own.WorkedRounded - own.BankedRounded - s.Paid)
+	regular := new(s.Regular)
 	for _, p := range parts[s.WorkDate] {
 		switch {
 		case p.banked != nil:
@@ -115,7 +120,7 @@ func (s *Settled) places(all days, parts map[attendance.Date][]*part) (list []*p
 		case p.share.Overtime:
 			list = append(list, &place{p, ownOvertime, false, []*int64{newlyPaid}})
 		default:
-			list = append(list, &place{p, ownRegular, false, []*int64{newlyPaid}})
+			list = append(list, &place{p, ownRegular, false, []*int64{newlyPaid, regular}})
 		}
 	}
 	for _, m := range s.Moved {
@@ -191,6 +196,9 @@ func (f *found) keep(hours attendance.Banked, at *place) {
 	}
 	if at.tier != ownBank && !at.away {
 		f.paid += hours.RoundedSeconds
+	}
+	if at.tier == ownRegular {
+		f.regular += hours.RoundedSeconds
 	}
 	now := at.share
 	now.Seconds = hours.RoundedSeconds

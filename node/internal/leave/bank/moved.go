@@ -3,6 +3,7 @@ package bank
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -78,9 +79,14 @@ type tracer struct {
 // follow tells some records where the changes take their hours. Hours that leave with their work choose first, because the others
 // can still be found on their own dates.
 func (a *Account) follow(records []Settled, changes Changes) {
-	all := a.replaced(records)
-	before := a.findBefore(all, changes)
-	after := a.findAfter(all, changes)
+	before := a.findBefore(a.replaced(records), changes)
+	displaced := make([]int64, len(records)) // the seconds that are a debt because other dates have lost work
+	for i := range records {
+		s := &records[i]
+		displaced[i] = max(before[s.WorkDate].notOvertime()-s.Regular, 0)
+		s.Regular = math.MaxInt64 // until it is known where the hours have gone
+	}
+	after := a.findAfter(a.replaced(records), changes)
 	t := tracer{changes, secondsByDate(before), secondsByDate(after), make(map[attendance.Date]int64), make(map[attendance.Date]int64)}
 	for i := range records {
 		if s := &records[i]; slices.ContainsFunc(s.Dates(), changes.redates) {
@@ -90,26 +96,51 @@ func (a *Account) follow(records []Settled, changes Changes) {
 	for i := range records {
 		t.followWeek(&records[i])
 	}
+	after = a.findAfter(a.replaced(records), changes)
+	for i := range records {
+		s := &records[i]
+		s.limitRegular(before[s.WorkDate], after[s.WorkDate], displaced[i], changes)
+	}
 	a.placeRest(records, changes, missingOf(before)+changes.removedWork())
 }
 
+// limitRegular keeps the correction of a week from deducting used hours from pay. after must have been found without such a limit.
+func (s *Settled) limitRegular(before, after *found, displaced int64, changes Changes) {
+	more := after.notOvertime() - before.notOvertime()
+	lost := changes.lostNear(s.WorkDate)
+	if slices.ContainsFunc(s.Moved, func(m Moved) bool { return !m.WithWork }) {
+		lost += changes.lostOn(s.WorkDate) // the overtime lies on another date, which loses it with any work of the week
+	} else {
+		more -= changes.lostOn(s.WorkDate) // these hours are the date's own again when their work is entered again
+	}
+	s.Regular = max(after.notOvertime()-displaced-max(min(more, lost), 0), 0)
+}
+
 // placeRest holds the law that only removed work makes a debt. After several changes, records can compete for the same hours of a date.
-// Those that lose go to the nearest work that no record has, until no more seconds are missing than allowed.
+// Those that lose go to the nearest overtime that no record has, and then to any work, until no more seconds are missing than allowed.
 func (a *Account) placeRest(records []Settled, changes Changes, allowed int64) {
 	results := a.findAfter(a.replaced(records), changes)
-	for i := range records {
-		s := &records[i]
-		for _, date := range changes.nearestTo(s.WorkDate) {
-			seconds := min(missingOf(results)-allowed, results[s.WorkDate].missing())
-			if seconds <= 0 {
-				break
-			}
-			day := changes[date].After
-			if seconds = min(seconds, day.WorkedRounded-secondsByDate(results)[date]); seconds > 0 {
-				s.Moved = append(s.Moved, Moved{
-					Date: date, Seconds: seconds, Banked: day.BankedRounded, Paid: day.Overtime(), WithWork: true, Worked: day.WorkedRounded - seconds,
-				})
-				results = a.findAfter(a.replaced(records), changes)
+	try := func(s *Settled, date attendance.Date, anyWork bool) {
+		day := changes[date].After
+		m := Moved{Date: date, Seconds: min(missingOf(results)-allowed, results[s.WorkDate].missing(), day.WorkedRounded-secondsByDate(results)[date])}
+		if m.Seconds <= 0 {
+			return
+		}
+		if anyWork {
+			m = Moved{Date: date, Seconds: m.Seconds, Banked: day.BankedRounded, Paid: day.Overtime(), WithWork: true, Worked: day.WorkedRounded - m.Seconds}
+		}
+		without := s.Moved
+		s.Moved = append(slices.Clone(without), m)
+		if with := a.findAfter(a.replaced(records), changes); anyWork || missingOf(with) < missingOf(results) {
+			results = with
+		} else {
+			s.Moved = without
+		}
+	}
+	for _, anyWork := range []bool{false, true} {
+		for i := 0; i < len(records) && missingOf(results) > allowed; i++ {
+			for _, date := range changes.nearestTo(records[i].WorkDate) {
+				try(&records[i], date, anyWork)
 			}
 		}
 	}
@@ -126,6 +157,25 @@ func (all Changes) removedWork() (seconds int64) {
 		}
 	}
 	return seconds + max(-redated, 0)
+}
+
+// lostOn returns the work that a date has lost, unless that has gone to another date.
+func (all Changes) lostOn(date attendance.Date) int64 {
+	if all.redates(date) {
+		return 0
+	}
+	return max(-all[date].gainedWork(), 0)
+}
+
+// lostNear returns the work that the other dates have lost which can share a week with one. New work does not make up for it, because
+// that may lie in another week.
+func (all Changes) lostNear(near attendance.Date) (seconds int64) {
+	for date := near - WeekReach; date <= near+WeekReach; date++ {
+		if date != near {
+			seconds += all.lostOn(date)
+		}
+	}
+	return seconds
 }
 
 // nearestTo returns the changed dates in the order of their distance from one date.
@@ -154,24 +204,19 @@ func secondsByDate(results map[attendance.Date]*found) map[attendance.Date]int64
 }
 
 // followWeek explains the overtime that has become regular work. As far as other dates have lost work, the hours count as removed.
-// Otherwise the correction of a week would deduct used hours from pay. As far as other dates have gained overtime, they have moved.
+// As far as other dates have gained overtime, they have moved.
 func (t *tracer) followWeek(s *Settled) {
 	own := t.changes[s.WorkDate]
 	regular := own.After.Regular() - own.Before.Regular()
 	var others []attendance.Date
-	var lost int64
+	lost := t.changes.lostNear(s.WorkDate)
 	for date := s.WorkDate - WeekReach; date <= s.WorkDate+WeekReach; date++ {
-		if c, changed := t.changes[date]; changed && date != s.WorkDate {
+		if _, changed := t.changes[date]; changed && date != s.WorkDate {
 			others = append(others, date)
-			if !t.changes.redates(date) {
-				lost -= c.gainedWork() + t.removed[date]
-			}
+			lost -= t.removed[date]
 		}
 	}
 	t.removed[s.WorkDate] = max(min(lost, regular), 0)
-	if own.withdraws() {
-		s.Paid += t.removed[s.WorkDate]
-	}
 	regular -= t.removed[s.WorkDate]
 
 	for _, date := range others {

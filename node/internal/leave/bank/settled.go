@@ -22,8 +22,11 @@ type Settled struct {
 	Hours    []attendance.Banked `json:"hours"`
 	// Paid is the work that the day paid before the change. Only work beyond that can be the settled hours, so hours that a
 	// correction has removed are never taken from the rest of the day.
-	Paid  int64   `json:"paid_seconds"`
-	Moved []Moved `json:"moved,omitempty"`
+	Paid int64 `json:"paid_seconds"`
+	// Regular is how many of the seconds may be taken from the day's regular work. Overtime that has become regular because another
+	// date of its week lost work is not among them, but is a debt until it is overtime again.
+	Regular int64   `json:"regular_seconds,omitzero"`
+	Moved   []Moved `json:"moved,omitempty"`
 	// Earlier repeats the offsets of the runs before Date, which retention deletes sooner than this record.
 	Earlier []Offset `json:"earlier,omitempty"`
 }
@@ -120,7 +123,8 @@ func (a *Account) Settle(changes Changes) (list []Settled) {
 		earlier, exists := a.settledOn(date)
 		was := cmp.Or(results[date], new(found))
 
-		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Moved: was.stillMoved(earlier.Moved)}
+		s := Settled{Date: FirstOpen(date, a.Closed), WorkDate: date, Hours: was.gone, Paid: earlier.Paid, Regular: earlier.Regular}
+		s.Moved = was.stillMoved(earlier.Moved)
 		paid := day.WorkedRounded - day.BankedRounded - was.paid
 		switch {
 		case len(was.gone) == 0:

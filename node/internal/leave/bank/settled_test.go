@@ -105,7 +105,7 @@ func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 // settledAfterwards is paidWithOffsets for an account whose days some folds have stored without settling any hours.
 func settledAfterwards(t *testing.T, taken int64, closed []ledger.Dates, folds ...[]attendance.Day) string {
 	t.Helper()
-	history := new(bank.History)
+	history := bank.NewHistory()
 	latest := make(map[attendance.Date]attendance.Day)
 	for i, days := range folds {
 		for _, day := range days {
@@ -158,6 +158,22 @@ func TestLaterWorkDoesNotHideThatACorrectionHasRemovedHours(t *testing.T) {
 		[]attendance.Day{on(4, dayWith(8))})
 	if want := "0=24 balance=-4"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+// A closed run has paid the hours before they were banked, and the adjustments of an open run have banked them and paid them again.
+func TestHoursThatWerePaidBeforeTheyWereBankedAreSettledAfterwards(t *testing.T) {
+	paid, banked := dayWith(8, hoursAt{4, 2, 0}), dayWith(8, hoursAt{4, 2, 1})
+	history := bank.NewHistory()
+	history.Stored = []bank.Stored{
+		{Change: bank.ChangeOf(new(attendance.Day), &paid), Date: firstDate, PaidOn: firstDate, At: time.Unix(1, 0)},
+		{Change: bank.ChangeOf(&paid, &banked), Date: firstDate, PaidOn: firstDate + 1, At: time.Unix(2, 0)},
+		{Change: bank.ChangeOf(&banked, &paid), Date: firstDate, PaidOn: firstDate + 1, At: time.Unix(3, 0)},
+	}
+	account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}, Closed: []ledger.Dates{{From: firstDate, To: firstDate}}}
+	records := account.With([]bank.Use{{Date: firstDate + 2, Seconds: 3 * 3600}}).SettleStored(history)
+	if len(records) != 1 || records[0].Hours[0].RoundedSeconds != 3*3600 {
+		t.Errorf("got the records %+v, want one of three hours", records)
 	}
 }
 
