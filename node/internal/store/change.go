@@ -45,7 +45,7 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*c
 	l := controlLane
 	if _, isUpgrade := c.(change.Upgrade); isUpgrade {
 		l = backgroundLane
-		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company), new(RunQuery)); err != nil {
+		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company), board.Selection{}); err != nil {
 			return nil, err
 		}
 	}

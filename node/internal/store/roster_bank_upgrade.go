@@ -60,15 +60,11 @@ func (u *unrecorded) counts(s *bank.Stored) bool {
 	return !s.At.Before(u.began) || s.PaidOn >= u.unpaid || (isAdjustment && !isClosed(u.periods, s.PaidOn))
 }
 
-// findUnrecorded searches among the people whom a query selects.
-func (db *DB) findUnrecorded(run reads, q *RunQuery) (u unrecorded, err error) {
+func (db *DB) findUnrecorded(run reads, among board.Selection) (u unrecorded, err error) {
 	if err := run(u.read); err != nil {
 		return u, err
 	}
-	if q.Only != nil {
-		u.users = slices.DeleteFunc(u.users, func(id string) bool { return !slices.Contains(q.Only, id) })
-	}
-	u.suspects, err = db.selectBankUsers(run, u.users, q.Among, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
+	u.suspects, err = db.selectBankUsers(run, u.users, among, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
 	return u, err
 }
 
@@ -132,7 +128,7 @@ func (db *DB) CheckPaidOnce(ctx context.Context, q RunQuery) error {
 }
 
 func (db *DB) checkPaidOnce(run reads, q *RunQuery) error {
-	u, err := db.findUnrecorded(run, q)
+	u, err := db.findUnrecorded(run, q.Among)
 	if err != nil {
 		return err
 	}

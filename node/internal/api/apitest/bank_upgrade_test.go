@@ -131,7 +131,7 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	Call[object](s, s.Token, export(rerated), nil, 503)
 	totals := fmt.Sprintf("GET /v1/payroll/totals?from=%s&to=%[1]s", s.DateIn(rerated))
 	Call[object](s, s.Token, totals, nil, 503)
-	Call[object](s, s.Token, totals+"&team=others", nil, 200)
+	Call[object](s, s.Token, totals+"&teams=others", nil, 200)
 	Call[object](s, s.Token, "PUT /v1/periods/twice", object{"from": s.DateIn(rerated), "to": s.DateIn(rerated), "closed": true, "accept_incomplete": true}, 503)
 
 	leave := func(hour int) {
