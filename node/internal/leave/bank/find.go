@@ -112,7 +112,10 @@ func (all days) find(records []Settled) map[attendance.Date]*found {
 func (s *Settled) places(all days, parts map[attendance.Date][]*part) (list []*place) {
 	own := all[s.WorkDate]
 	newlyPaid := new(own.WorkedRounded - own.BankedRounded - s.Paid)
-	regular := new(s.Regular)
+	regular := []*int64{newlyPaid}
+	if s.Regular != nil {
+		regular = append(regular, new(*s.Regular))
+	}
 	for _, p := range parts[s.WorkDate] {
 		switch {
 		case p.banked != nil:
@@ -120,7 +123,7 @@ func (s *Settled) places(all days, parts map[attendance.Date][]*part) (list []*p
 		case p.share.Overtime:
 			list = append(list, &place{p, ownOvertime, false, []*int64{newlyPaid}})
 		default:
-			list = append(list, &place{p, ownRegular, false, []*int64{newlyPaid, regular}})
+			list = append(list, &place{p, ownRegular, false, regular})
 		}
 	}
 	for _, m := range s.Moved {

@@ -3,7 +3,6 @@ package bank
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"time"
 
@@ -82,9 +81,10 @@ func (a *Account) follow(records []Settled, changes Changes) {
 	before := a.findBefore(a.replaced(records), changes)
 	displaced := make([]int64, len(records)) // the seconds that are a debt because other dates have lost work
 	for i := range records {
-		s := &records[i]
-		displaced[i] = max(before[s.WorkDate].notOvertime()-s.Regular, 0)
-		s.Regular = math.MaxInt64 // until it is known where the hours have gone
+		if s := &records[i]; s.Regular != nil {
+			displaced[i] = max(before[s.WorkDate].notOvertime()-*s.Regular, 0)
+			s.Regular = nil // until it is known where the hours have gone
+		}
 	}
 	after := a.findAfter(a.replaced(records), changes)
 	t := tracer{changes, secondsByDate(before), secondsByDate(after), make(map[attendance.Date]int64), make(map[attendance.Date]int64)}
@@ -113,7 +113,9 @@ func (s *Settled) limitRegular(before, after *found, displaced int64, changes Ch
 	} else {
 		more -= changes.lostOn(s.WorkDate) // these hours are the date's own again when their work is entered again
 	}
-	s.Regular = max(after.notOvertime()-displaced-max(min(more, lost), 0), 0)
+	if displaced += max(min(more, lost), 0); displaced > 0 {
+		s.Regular = new(max(after.notOvertime()-displaced, 0))
+	}
 }
 
 // placeRest holds the law that only removed work makes a debt. After several changes, records can compete for the same hours of a date.

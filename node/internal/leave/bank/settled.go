@@ -23,9 +23,9 @@ type Settled struct {
 	// Paid is the work that the day paid before the change. Only work beyond that can be the settled hours, so hours that a
 	// correction has removed are never taken from the rest of the day.
 	Paid int64 `json:"paid_seconds"`
-	// Regular is how many of the seconds may be taken from the day's regular work. Overtime that has become regular because another
-	// date of its week lost work is not among them, but is a debt until it is overtime again.
-	Regular int64   `json:"regular_seconds,omitzero"`
+	// Regular, unless it is nil, limits the seconds that are taken from the day's regular work. Overtime that has become regular because
+	// another date of its week lost work is beyond that limit, and so is a debt until it is overtime again.
+	Regular *int64  `json:"regular_seconds,omitempty"`
 	Moved   []Moved `json:"moved,omitempty"`
 	// Earlier repeats the offsets of the runs before Date, which retention deletes sooner than this record.
 	Earlier []Offset `json:"earlier,omitempty"`

@@ -71,10 +71,11 @@ func TestSettledHoursAreCompensatedOnce(t *testing.T) {
 		"removed, regained by a rule, and paid": {4, []attendance.Day{
 			banked, dayWith(8, hoursAt{1, 2, 1}), dayWith(6, hoursAt{3, 2, 1}), dayWith(5, hoursAt{4, 3, 0}),
 		}, "0=5 2=-3 3=4 balance=-1"},
-		"paid, and banked again":       {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 2, 0}), banked}, "0=8 balance=1"},
-		"changed twice":                {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 3, 1}), dayWith(8, hoursAt{4, 2, 0})}, "0=8 2=1 balance=0"},
-		"paid overtime is not offset":  {2, []attendance.Day{dayWith(8, hoursAt{2, 2, 0}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 2, 0})}, "0=8 2=2 balance=-2"},
-		"each tier finds its own rate": {3, []attendance.Day{dayWith(8, hoursAt{2, 1.5, 1}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 1.5, 0}, hoursAt{2, 2, 0})}, "0=8 2=1 balance=0"},
+		"paid from a later hour, and shortened": {2, []attendance.Day{dayWith(3, hoursAt{3, 2, 1}), dayWith(4, hoursAt{2, 2, 0}), dayWith(4)}, "0=3 balance=-1"},
+		"paid, and banked again":                {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 2, 0}), banked}, "0=8 balance=1"},
+		"changed twice":                         {3, []attendance.Day{banked, dayWith(8, hoursAt{4, 3, 1}), dayWith(8, hoursAt{4, 2, 0})}, "0=8 2=1 balance=0"},
+		"paid overtime is not offset":           {2, []attendance.Day{dayWith(8, hoursAt{2, 2, 0}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 2, 0})}, "0=8 2=2 balance=-2"},
+		"each tier finds its own rate":          {3, []attendance.Day{dayWith(8, hoursAt{2, 1.5, 1}, hoursAt{2, 2, 1}), dayWith(8, hoursAt{2, 1.5, 0}, hoursAt{2, 2, 0})}, "0=8 2=1 balance=0"},
 	} {
 		account := &bank.Account{LastDays: []attendance.Date{attendance.MaxDate}}
 		document, err := json.Marshal(c.versions[0])
