@@ -18,7 +18,8 @@ func (s *Shop) payAsTheOldRelease(day int) {
 	insertRows(s, `UPDATE corrections SET source = 'requested-overtime' WHERE company_id = $1 AND op = 'note' AND work_date = $2::text::date`, s.DateIn(day))
 	insertRows(s, `INSERT INTO pending (crdb_region, company_id, employee_id, from_date, to_date, mark, added_at)
 		VALUES ($2::text::crdb_internal_region, $1, 'ben', $3::text::date, $3::text::date, gen_random_uuid(), now())
-		ON CONFLICT (crdb_region, company_id, employee_id) DO UPDATE SET mark = excluded.mark`, home, s.DateIn(day))
+		ON CONFLICT (crdb_region, company_id, employee_id) DO UPDATE SET mark = excluded.mark,
+			from_date = least(pending.from_date, excluded.from_date), to_date = greatest(pending.to_date, excluded.to_date)`, home, s.DateIn(day))
 }
 
 func (s *Shop) raiseAndAwaitCorrection() {
@@ -101,8 +102,9 @@ func TestUsedHoursOfAnOpenRunAreNotPaidDuringAnUpgrade(t *testing.T) {
 func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia", "olga")
-	Call[object](s, s.SessionOf(s.OwnerCode("olga")), "PUT /v1/company", object{"pay_period": object{"rhythm": "weekly", "anchor": s.DateIn(-5)}}, 200)
-	s.given(s.banksOnRequest())
+	owner := s.SessionOf(s.OwnerCode("olga"))
+	Call[object](s, owner, "PUT /v1/company", object{"pay_period": object{"rhythm": "weekly", "anchor": s.DateIn(-5)}}, 200)
+	s.given(s.banksOnRequest(), "employees employee,name,team mia,MIA,others")
 	export := func(day int) string {
 		return fmt.Sprintf("GET /v1/payroll/export?format=csv&from=%s&to=%[1]s", s.DateIn(day))
 	}
@@ -129,9 +131,10 @@ func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 
 	s.payAsTheOldRelease(rerated)
 	Call[object](s, s.Token, export(rerated), nil, 503)
-	totals := fmt.Sprintf("GET /v1/payroll/totals?from=%s&to=%[1]s", s.DateIn(rerated))
-	Call[object](s, s.Token, totals, nil, 503)
-	Call[object](s, s.Token, totals+"&teams=others", nil, 200)
+	dates := fmt.Sprintf("?from=%s&to=%[1]s", s.DateIn(rerated))
+	Call[object](s, s.Token, "GET /v1/payroll/totals"+dates, nil, 503)
+	Call[object](s, owner, "GET /v1/costs"+dates, nil, 503)
+	Call[object](s, owner, "GET /v1/costs"+dates+"&team=others", nil, 200)
 	Call[object](s, s.Token, "PUT /v1/periods/twice", object{"from": s.DateIn(rerated), "to": s.DateIn(rerated), "closed": true, "accept_incomplete": true}, 503)
 
 	leave := func(hour int) {
