@@ -93,7 +93,7 @@ func (db *DB) foldBankUsers(ctx context.Context, r *change.Request, employees []
 		return err
 	}
 	if _, broken := attendance.NewRules(*set); broken != nil {
-		return nil // such rules bank no hours, and the change may be their repair
+		return nil //nolint:nilerr // such rules bank no hours, and the change may be their repair
 	}
 	debtors, err := db.selectBankUsers(db.readsOf(ctx, r.Company), employees, board.Selection{}, (*bank.Account).MayLackHours)
 	if err != nil {
