@@ -206,6 +206,7 @@ func (c *importCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	c.printReport(out, result.Report)
+	printFindings(&result.Report.Findings, "line")
 	for _, warning := range result.Warnings {
 		fmt.Fprintln(os.Stderr, warning)
 	}

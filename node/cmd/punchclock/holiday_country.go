@@ -240,9 +240,7 @@ func (c *holidayCountry) add(ctx context.Context, out io.Writer, in rosterfile.I
 	if err := csv.NewWriter(&file).WriteAll(rows); err != nil {
 		return err
 	}
-	result, err := in.File(ctx, roster.Holidays, &file, rosterfile.FileOptions{})
-	result.Causes = nil
-	result.Warnings = nil // they would be about an unused calendar, which putInEffect explains
+	result, err := in.File(ctx, roster.Holidays, &file, rosterfile.FileOptions{Options: table.Options{Answers: []string{"unknown_calendar=keep"}}})
 	fmt.Fprintln(out, &result)
 	return firstRefusal(&result, err)
 }

@@ -66,7 +66,7 @@ func (c *wagesImport) Run(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendance.Date, read movein.Method) (result movein.Result, _ error) {
+func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendance.Date, read movein.Method) (result rosterfile.Result, _ error) {
 	defer c.File.Close() //nolint:errcheck // it was only read
 	options, err := c.options()
 	if err != nil {
@@ -75,7 +75,7 @@ func (c *rosterImport) moveIn(ctx context.Context, out io.Writer, date attendanc
 	err = c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, begun rosterfile.Import) (_ rosterfile.Result, err error) {
 		in := &movein.Import{Roster: begun, Store: begun.Store.(*store.DB), Options: options, Date: date}
 		result, err = read(in, ctx, c.File)
-		return result.Result, err
+		return result, err
 	})
 	return result, err
 }

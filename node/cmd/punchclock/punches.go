@@ -26,7 +26,7 @@ import (
 
 // punchesCommand is `punchclock punches`.
 type punchesCommand struct {
-	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file or of timecards. Each line is counted as recorded, replayed (already stored) or refused. Safe to repeat. Exit status 0: every line is stored, 1: some lines were refused or the file needs attention, 3: the service did not confirm all lines, so run it again."`
+	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file or of timecards. Each line is counted as recorded, replayed (already stored) or refused. Safe to repeat. Exit status 0: every line is stored, 1: some lines were refused or held back, or the file needs attention, 3: the service did not confirm all lines, so run it again."`
 	Rezone rezoneCommand        `cmd:"" help:"List the punches whose local times were imported with an older time zone table and are now off, and move them. Safe to repeat."`
 }
 
@@ -41,7 +41,7 @@ type importPunchesCommand struct {
 	Columns   []string `help:"Columns of an ATTLOG file in their order: user, time, state, verify, work, skip. By default the USB and the push layout are recognised from the file." placeholder:"NAME"`
 	Repeated  string   `name:"repeated-hour" help:"How to read a local time that occurs twice because the clocks go back: first, second, or refuse (its line)." enum:"refuse,first,second" default:"refuse"`
 	Each      bool     `help:"Print a line for each line of the file."`
-	Replace   bool     `help:"Let the rows of a timecard replace different rows that were imported earlier for the same time, as audited corrections. Punches from devices are never replaced. With --dry-run it shows both versions." xor:"mode"`
+	Replace   bool     `help:"Let the rows of a timecard replace the other shifts that were imported earlier for the same people and dates, as audited corrections. Punches from devices are never replaced. With --dry-run it shows both versions." xor:"mode"`
 	Undo      bool     `help:"Take back the punches that this file recorded with these options, and restore those that it replaced, as audited corrections. Punches of other imports stay. Needs the token of a manager or an operator. Importing the file again restores them." xor:"mode"`
 	File      *os.File `arg:"" help:"File, - for standard input."`
 }
@@ -96,6 +96,10 @@ func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, conten
 	var refusals punchfile.Spool // each has a line, and its reason as the note
 	defer refusals.Close()
 	opts.Refuse = func(line int, err error) {
+		if table.IsHeld(err) {
+			in.held++
+			return
+		}
 		reason := err.Error()
 		if fault, ok := errors.AsType[*table.Error](err); ok && fault.Code == punchfile.Future {
 			reason = fault.Value + " lies ahead of this machine's clock; correct the clock of the terminal or of this machine"
@@ -112,16 +116,21 @@ func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, conten
 	}
 
 	describeFile(in.out, file)
+	if c.Replace && !file.IsTimecard() && !file.IsEmpty() {
+		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
+	}
+	plan, err := in.settleFile(ctx, file)
+	defer plan.Close() //nolint:staticcheck // it must be closed after an error too
+	if err != nil {
+		return err
+	}
 	for _, r := range refusals.All() {
 		in.refuse(r.Line, errors.New(r.Note))
 	}
 	if refusals.Err() != nil {
 		return refusals.Err()
 	}
-	if c.Replace && !file.IsTimecard() && !file.IsEmpty() {
-		return errors.New("--replace is for timecards, with an in and an out in each row; take a list of punches back with --undo")
-	}
-	return in.carryOut(ctx, file)
+	return in.carryOut(ctx, file, plan)
 }
 
 func (c *importPunchesCommand) readingOptions(mode undo.Mode) (opts punchfile.Options, err error) {
@@ -154,7 +163,7 @@ func (c *importPunchesCommand) checkRoster(file *punchfile.File, fault error) er
 	if c.Zone == "" || (file.IsTimecard() && !c.DryRun && !isForbidden(people.CompanyErr)) {
 		return unfinished("nothing was changed, because the company's zones, sites and jobs could not be read", people.CompanyErr)
 	}
-	fmt.Fprintf(os.Stderr, "warning: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)
+	fmt.Fprintf(os.Stderr, "note: the file is read without the company's sites, jobs and earlier answers: %v\n", people.CompanyErr)
 	return nil
 }
 
@@ -169,8 +178,7 @@ type punchImport struct {
 	terminal string                   // empty if the user named no source
 	progress *progressbar.ProgressBar // nil until punches are sent
 
-	recorded, refused    int
-	overlaps, besideLive int
+	recorded, refused, held, overlaps int
 	undecided            int // punches whose corrections are only requests
 	// requested is nil until sendParts has stored corrections, and then has the people for whom those are only requests.
 	requested map[string]bool
@@ -178,19 +186,9 @@ type punchImport struct {
 	newest    time.Time // the latest time among the punches sent so far
 }
 
-// carryOut compares a file with earlier imports, and then shows or does what the flags ask for.
-func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File) error {
-	compared, err := in.compare(ctx, file)
-	if err != nil {
-		return err
-	}
-	plan := cmp.Or(compared, file.Uncompared())
-	defer plan.Close()
-	in.showEffect(ctx, file, compared)
+// carryOut shows or does what the flags ask for.
+func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File, plan *punchfile.Plan) (err error) {
 	switch {
-	case plan.Stops():
-		return fmt.Errorf("nothing was changed, because %d shifts overlap different ones that were imported earlier; "+
-			"add --replace to replace those, or take the earlier file back with --undo", plan.Overlaps)
 	case !in.dryRun && in.mode == undo.Undo:
 		err = in.sendParts(ctx, plan)
 	case !in.dryRun:
@@ -210,7 +208,11 @@ func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File) error
 		return in.preview(file)
 	}
 	in.remember(ctx, file)
-	return in.run(ctx, file, compared)
+	var compared *punchfile.Plan
+	if plan.IsCompared() {
+		compared = plan
+	}
+	return errors.Join(in.run(ctx, file, compared), in.keepHeld(ctx, file))
 }
 
 // newBar returns a progress bar, which is hidden for short files and when every line is printed anyway.
@@ -242,7 +244,10 @@ func (in *punchImport) preview(f *punchfile.File) error {
 		show("earliest", f.Earliest)
 		show("latest", f.Latest)
 	}
-	fmt.Fprintf(in.out, "%s: %d readable, %d refused; dry run, nothing was recorded\n", summaryOf(f), f.Punches.Count(), in.refused)
+	fmt.Fprintf(in.out, "%s: %d readable, %s; dry run, nothing was recorded\n", summaryOf(f), f.Punches.Count(), in.leftOut())
+	if in.held > 0 {
+		return errHeld
+	}
 	if in.refused > 0 {
 		return errors.New("some lines cannot be imported")
 	}
@@ -373,10 +378,20 @@ func (in *punchImport) refuse(line int, err error) {
 	}
 }
 
+func (in *punchImport) leftOut() string {
+	if in.held == 0 {
+		return fmt.Sprintf("%d refused", in.refused)
+	}
+	return fmt.Sprintf("%d refused, %d held back", in.refused, in.held)
+}
+
 func (in *punchImport) report(f *punchfile.File) error {
-	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %d refused\n", summaryOf(f), in.recorded, in.replayed.Count(), in.refused)
-	if sum := in.recorded + in.replayed.Count() + in.refused; sum != f.Lines() {
+	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %s\n", summaryOf(f), in.recorded, in.replayed.Count(), in.leftOut())
+	if sum := in.recorded + in.replayed.Count() + in.refused + in.held; sum != f.Lines() {
 		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, f.Lines())
+	}
+	if in.held > 0 {
+		return errHeld
 	}
 	if in.refused > 0 {
 		return errBadLines

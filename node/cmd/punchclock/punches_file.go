@@ -49,7 +49,7 @@ func checkContent(content *io.SectionReader, columns []string) error {
 	}
 	if len(columns) > 0 && punchfile.SameState(columns, terminal.DefaultColumns) {
 		if detected, _ := terminal.DetectColumns(fromStart(content)); slices.Equal(detected, terminal.USBColumns) {
-			fmt.Fprintf(os.Stderr, "warning: this looks like a file from a USB stick, which has %s\n", columnsFlag(detected))
+			fmt.Fprintf(os.Stderr, "note: this looks like a file from a USB stick, which has %s\n", columnsFlag(detected))
 		}
 	}
 	return nil
@@ -82,7 +82,7 @@ func describeFile(out io.Writer, f *punchfile.File) {
 		fmt.Fprintf(out, "line %d skipped: the header\n", f.Header)
 	}
 	if f.Report != nil {
-		fmt.Fprintln(out, f.Report.Reading())
+		fmt.Fprintln(out, f.Report)
 		if !f.Has("kind") && !f.IsTimecard() {
 			fmt.Fprintln(out, "no column says in or out, so every punch is auto; if there is one, name it with --map 'kind=HEADER'")
 		}
@@ -93,10 +93,10 @@ func describeFile(out io.Writer, f *punchfile.File) {
 	}
 	fmt.Fprintf(out, "kinds: %s\n", strings.Join(parts, ", "))
 	if a, b := f.Lookalikes(); a != nil {
-		fmt.Fprintf(os.Stderr, "warning: %q on line %d and %q on line %d count as two people\n", a.Employee, a.Line, b.Employee, b.Line)
+		fmt.Fprintf(os.Stderr, "note: %q on line %d and %q on line %d count as two people\n", a.Employee, a.Line, b.Employee, b.Line)
 	}
 	if len(f.Kinds) == 1 && f.Punches.Count() > 1 && f.Kinds[punch.Auto] == 0 {
-		fmt.Fprintf(os.Stderr, "warning: every punch is %q; check the columns, or use the pairing alternating or first-last if nobody presses the keys\n",
+		fmt.Fprintf(os.Stderr, "note: every punch is %q; check the columns, or use the pairing alternating or first-last if nobody presses the keys\n",
 			f.Earliest.Kind)
 	}
 }

@@ -15,28 +15,47 @@ import (
 	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 )
 
-// compare compares a file with earlier imports before anything is sent, and prints what it finds. The plan is nil if the file
-// has not been compared: a terminal's file must be imported even while the service serves no reads, and a kiosk's token may
-// add punches without reading any.
-func (in *punchImport) compare(ctx context.Context, f *punchfile.File) (*punchfile.Plan, error) {
-	if in.mode == undo.Add && !f.IsTimecard() && !in.dryRun {
-		return nil, nil
+// settleFile compares a file with earlier imports and with what it will pay, before anything is sent, and prints what it finds. Some
+// files are not compared: a terminal's file must be imported even while the service serves no reads, and a kiosk's token may add punches
+// without reading any. The caller closes the plan, also after an error.
+func (in *punchImport) settleFile(ctx context.Context, f *punchfile.File) (*punchfile.Plan, error) {
+	var source punchfile.Source = in.service
+	if in.mode == undo.Add {
+		if !f.IsTimecard() && !in.dryRun {
+			source = nil
+		} else if err := in.checkReach(ctx); errors.Is(err, errForbidden) || (err != nil && !f.IsTimecard()) {
+			source = nil
+		}
 	}
-	plan, err := f.Compare(ctx, in.service, in.show)
-	if err == nil {
-		in.showLacking(plan)
+	var previewed *punchfile.Plan
+	var impact *effect.Impact
+	var failure error
+	preview := func(plan *punchfile.Plan) []summary.PaidDay {
+		previewed = plan
+		impact, failure = in.effectOf(ctx, plan)
+		return impact.Paid
+	}
+	plan, err := f.Settle(ctx, source, in.show, preview)
+	switch {
+	case err != nil && in.mode == undo.Undo:
+		return plan, unfinished("nothing was taken back", err)
+	case err != nil:
+		return plan, unfinished("nothing was changed, because the file could not be compared with earlier imports", err)
+	}
+	in.showLacking(plan)
+	printFindings(f.Findings, "line")
+	if !in.dryRun || source == nil || f.IsEmpty() {
 		return plan, nil
 	}
-
-	plan.Close()
-	switch {
-	case in.mode == undo.Undo:
-		return nil, unfinished("nothing was taken back", err)
-	case in.mode == undo.Add && (errors.Is(err, errForbidden) || (in.dryRun && errors.Is(err, errNoReads))):
-		fmt.Fprintf(os.Stderr, "warning: the file is not compared with earlier imports, so a corrected row is added to the old one: %v\n", err)
-		return nil, nil
+	if previewed != plan {
+		preview(plan)
 	}
-	return nil, unfinished("nothing was changed, because the file could not be compared with earlier imports", err)
+	if failure != nil {
+		fmt.Fprintf(os.Stderr, "note: the effect on people's hours cannot be shown: %v\n", failure)
+	} else {
+		fmt.Fprintln(in.out, impact)
+	}
+	return plan, nil
 }
 
 // show prints what was found for one employee.
@@ -46,26 +65,17 @@ func (in *punchImport) show(found undo.Comparison) {
 		if in.each || in.overlaps <= table.MaxRefused {
 			fmt.Fprintf(in.out, "line %d: %s\n  imported: %s\n  file:     %s\n", o.Line, o.Employee, outlineShift(o.Before)+andMore(o.MoreBefore), outlineShift(o.After))
 		}
-		if o.LosesCorrection {
-			fmt.Fprintf(os.Stderr, "warning: line %d replaces a punch that a manager has corrected, so that correction is lost with it\n", o.Line)
-		}
-	}
-	for _, line := range found.BesideLive {
-		in.besideLive++
-		if in.besideLive <= table.MaxRefused {
-			fmt.Fprintf(os.Stderr, "warning: line %d overlaps punches from a device, a manager or another source, which are never replaced; check that day\n", line)
-		}
 	}
 }
 
 func (in *punchImport) showLacking(plan *punchfile.Plan) {
 	if plan.Unlabelled > 0 {
-		fmt.Fprintf(os.Stderr, "warning: %d shifts were imported earlier without their job or site; --replace corrects that\n", plan.Unlabelled)
+		fmt.Fprintf(os.Stderr, "note: %d shifts were imported earlier without their job or site; --replace corrects that\n", plan.Unlabelled)
 	}
 	if len(plan.Lacking) == 0 {
 		return
 	}
-	fmt.Fprintf(os.Stderr, "warning: %d shifts were imported earlier for the file's dates, and are not in the file. They still count, "+
+	fmt.Fprintf(os.Stderr, "note: %d shifts were imported earlier for the file's dates, and are not in the file. They still count, "+
 		"so void those that have moved or were deleted:\n", len(plan.Lacking)+plan.MoreLacking)
 	for _, s := range plan.Lacking {
 		fmt.Fprintf(os.Stderr, "  %s: %s\n", s.Employee, outlineShift(s.Punches))
@@ -101,29 +111,6 @@ func outlineShift(punches []undo.Stored) string {
 	return strings.Join(parts, ", ")
 }
 
-// showEffect prints the warnings about a file's rows, whose totals it compares with what they will pay. In a dry run it also prints
-// that effect. plan is nil if the file has not been compared.
-func (in *punchImport) showEffect(ctx context.Context, f *punchfile.File, plan *punchfile.Plan) {
-	impact := new(effect.Impact)
-	var err error
-	previews := plan != nil && !plan.Stops() && !f.IsEmpty() && (in.dryRun || f.StatesTotals())
-	if previews {
-		impact, err = in.effectOf(ctx, plan)
-	}
-	f.CompareTotals(impact.Paid)
-	if f.Report != nil {
-		for _, note := range f.Report.WarningNotes() {
-			fmt.Fprintln(in.out, note)
-		}
-	}
-	switch {
-	case !previews || !in.dryRun:
-	case err != nil:
-		fmt.Fprintf(os.Stderr, "warning: the effect on people's hours cannot be shown: %v\n", err)
-	default:
-		fmt.Fprintln(in.out, impact)
-	}
-}
 
 // effectOf returns what a plan would do to people's hours. The node folds the days, some people in each request.
 func (in *punchImport) effectOf(ctx context.Context, plan *punchfile.Plan) (*effect.Impact, error) {
@@ -182,6 +169,6 @@ func (in *punchImport) keepRecords(ctx context.Context, plan *punchfile.Plan) er
 	case in.mode != undo.Add:
 		return unfinished("no punch was changed, because the record of the import could not be stored", err)
 	}
-	fmt.Fprintf(os.Stderr, "warning: the import is not remembered, so --undo would take back all punches of this file: %v\n", err)
+	fmt.Fprintf(os.Stderr, "note: the import is not remembered, so --undo would take back all punches of this file: %v\n", err)
 	return nil
 }

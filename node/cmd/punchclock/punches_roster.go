@@ -65,6 +65,7 @@ func (s *service) Company(ctx context.Context) (company table.TimecardCompany, e
 		From      attendance.Date       `json:"effective_from"`
 		Zone      string                `json:"zone"`
 		Workplace *attendance.Workplace `json:"workplace"`
+		Longest int `json:"longest_session_minutes"`
 	}
 	versions, err := readEntries[version](ctx, s.api, "settings")
 	if (err == nil && len(versions) == 0) || isForbidden(err) {
@@ -77,12 +78,24 @@ func (s *service) Company(ctx context.Context) (company table.TimecardCompany, e
 		return company, err
 	}
 	for _, v := range versions {
-		company.Settings = append(company.Settings, attendance.Settings{EffectiveFrom: v.From, Zone: v.Zone, Workplace: v.Workplace})
+		company.Settings = append(company.Settings, attendance.Settings{EffectiveFrom: v.From, Zone: v.Zone, Workplace: v.Workplace, LongestSessionMinutes: v.Longest})
 	}
 	var remembered importAnswers
 	err = s.api.Call(ctx, http.MethodGet, "/v1/import-answers", nil, &remembered)
 	company.Answers = remembered.Answers
 	return company, err
+}
+
+// TakenIDs implements punchfile.Roster.
+func (s *service) TakenIDs(ctx context.Context, among []string) (badges, erased []string, err error) {
+	var taken struct {
+		Badges []string `json:"badges"`
+		Erased []string `json:"erased"`
+	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	err = s.api.Call(ctx, http.MethodGet, "/v1/imports/taken-ids?"+url.Values{"ids": {strings.Join(among, ",")}}.Encode(), nil, &taken)
+	return taken.Badges, taken.Erased, err
 }
 
 // PlannedZones implements punchfile.Roster.
@@ -100,13 +113,13 @@ func (s *service) PlannedZones(ctx context.Context, q table.PlanQuery) (page tab
 	return page, nil
 }
 
-// remember stores the answers of --means for the company's next file. The import does not depend on that.
+// remember stores the answers for the company's next file. The import does not depend on that.
 func (in *punchImport) remember(ctx context.Context, f *punchfile.File) {
 	if f.Report == nil || len(f.Report.Learned) == 0 {
 		return
 	}
 	if err := in.api.Call(ctx, http.MethodPost, "/v1/import-answers", importAnswers{f.Report.Learned}, nil); err != nil {
-		fmt.Fprintf(os.Stderr, "warning: the answers of --means are not remembered: %v\n", err)
+		fmt.Fprintf(os.Stderr, "note: the answers are not remembered: %v\n", err)
 	}
 }
 

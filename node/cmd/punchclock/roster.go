@@ -119,6 +119,7 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 	}
 	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
 		if _, table := rosterfile.Columns[kind]; !table {
+			in.Answers = c.Answer
 			return readRules(ctx, in, kind, c.File)
 		}
 		// A file at the size limits keeps over 200 MB alive. Without a memory limit, the garbage collector would let the
@@ -130,7 +131,7 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 		defer bar.Finish() //nolint:errcheck // a bar that cannot be drawn is no error of the import
 		in.Progress = func(n int64) { _ = bar.Set64(n) }
 		result, err := in.File(ctx, kind, c.File, rosterfile.FileOptions{Options: options, Calendar: c.calendar})
-		if kind == roster.Employees && movein.HasBalances(result.Report, err) {
+		if kind == roster.Employees && movein.HasBalances(result.Report) {
 			fmt.Fprintln(os.Stderr, "the file seems to have balances of leave; import those with: punchclock balance import")
 		}
 		return result, err
@@ -165,23 +166,24 @@ func (c *rostering) save(
 		fmt.Fprintln(out, planned)
 	}
 	for _, refused := range slices.Concat(result.Skipped, result.Refused) {
-		fmt.Fprintln(os.Stderr, refused)
+		if !table.IsHeld(refused) {
+			fmt.Fprintln(os.Stderr, refused)
+		}
 	}
-	unit := "line"
-	if len(result.Warnings) > 0 {
-		unit, _, _ = strings.Cut(result.Warnings[0].String(), " ")
-	}
-	for _, note := range result.Causes.Notes(unit) {
-		fmt.Fprintln(os.Stderr, note)
-	}
+	printFindings(&result.Findings, result.Unit)
 	if err == nil {
 		err = preview(out)
 	}
 	fmt.Fprintln(out, &result)
-	if err == nil && len(result.Refused) > 0 {
-		err = errBadLines
+	switch {
+	case err != nil:
+		return err
+	case result.Held > 0:
+		return errHeld
+	case len(result.Refused) > 0:
+		return errBadLines
 	}
-	return err
+	return nil
 }
 
 // maxRules bounds a file of schedules in bytes: a thousand schedules of the usual size.
@@ -205,6 +207,7 @@ type settingsCommand struct {
 	Company string   `arg:"" help:"Company's id."`
 	File    *os.File `arg:"" optional:"" help:"JSON file with a new version of the settings, - for standard input. Without it, the command prints all versions."`
 	DryRun  bool     `help:"Show what would change, and store nothing."`
+	Answer []string `help:"Answer a doubt, as in --answer unknown_calendar=keep." placeholder:"CODE=ANSWER" sep:"none"`
 }
 
 // Run implements the command.
@@ -212,6 +215,7 @@ func (c *settingsCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.File != nil {
 		defer c.File.Close() //nolint:errcheck // it was only read
 		return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
+			in.Answers = c.Answer
 			return readRules(ctx, in, roster.Settings, c.File)
 		})
 	}

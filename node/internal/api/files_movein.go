@@ -17,17 +17,10 @@ func (a *API) movingIn(read movein.Method) handler {
 
 func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 	c.ctx = store.WithMemo(c.ctx)
-	p := c.parameters("rebuild", "dry_run", "impact", "ask", "date", "map", "ignore", "means", "sheet", "date_order", "ask_values", "repeat_names")
+	p := c.parameters(append(readingParameters(), "rebuild", "dry_run", "date")...)
 	how := roster.Change{Company: c.caller.Company, Rebuild: p.flag("rebuild"), DryRun: p.flag("dry_run") || p.flag("impact")}
-	in := &movein.Import{Store: a.store, Options: table.Options{
-		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
-		MaxBytes: c.maxBody(), MaxRows: maxRosterEntries, Ask: p.flag("ask"),
-	}}
-	p.readingFlags(&in.Options)
+	in := &movein.Import{Store: a.store, Options: p.readingOptions(c.maxBody(), maxRosterEntries)}
 	in.Date, _ = p.date("date")
-	if in.Options.Map, err = table.ParseMap(p.values["map"]); err != nil {
-		p.fail(importError(err))
-	}
 	if p.err != nil {
 		return reply{}, p.err
 	}
@@ -42,11 +35,10 @@ func (a *API) moveIn(c *call, read movein.Method) (_ reply, err error) {
 			return reply{}, changeError(err)
 		}
 		result, err := read(in, c.ctx, bytes.NewReader(c.buf.Bytes()))
-		if err == nil && onlyOwnPay(&result.Result) {
+		if err == nil && onlyOwnPay(&result) {
 			return reply{}, change.ErrOwnPay
 		}
-		body := newWireRosterResult(&result.Result, how.DryRun)
-		body.SavedAs = result.SavedAs
+		body := newWireRosterResult(&result, how.DryRun)
 		if err == nil {
 			body.Impact, err = a.impact(c, draft)
 		}

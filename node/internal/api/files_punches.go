@@ -30,7 +30,9 @@ type wirePunchFile struct {
 	Refused []wireRosterRefusal `json:"refused"`
 	Waiting string              `json:"waiting"`
 	File    *table.Report       `json:"file,omitzero"`
-	Causes  table.Causes        `json:"causes,omitempty"`
+	Causes  []table.Cause        `json:"causes,omitempty"`
+	Doubts []table.Cause `json:"doubts,omitempty"`
+	Held int `json:"held,omitzero"`
 	Digest  string              `json:"digest"`
 	Impact  *effect.Impact      `json:"impact,omitzero"`
 
@@ -71,8 +73,7 @@ type punchFileQuery struct {
 }
 
 func (c *call) punchFileQuery() (q punchFileQuery, err error) {
-	p := c.parameters("map", "ignore", "means", "sheet", "date_order", "source", "zone", "repeated_hour", "mode", "ask", "impact", "confirm",
-		"ask_values", "repeat_names")
+	p := c.parameters(append(readingParameters(), "source", "zone", "repeated_hour", "mode", "confirm")...)
 	q.Config = terminal.Config{Company: c.caller.Company, Source: p.text("source"), Repeated: terminal.Repeated(cmp.Or(p.text("repeated_hour"), "refuse"))}
 	if name := p.text("zone"); name != "" {
 		if q.Config.Zone, err = zone.Load(name); err != nil {
@@ -81,14 +82,7 @@ func (c *call) punchFileQuery() (q punchFileQuery, err error) {
 	}
 	q.impact = p.flag("impact")
 	q.confirm = p.text("confirm")
-	q.Table = table.Options{
-		Ignore: p.values["ignore"], Means: p.values["means"], Sheet: p.text("sheet"), DateOrder: table.DateOrder(p.text("date_order")),
-		MaxBytes: c.maxBody(), MaxRows: maxFilePunches, Ask: p.flag("ask") || q.impact,
-	}
-	p.readingFlags(&q.Table)
-	if q.Table.Map, err = table.ParseMap(p.values["map"]); err != nil {
-		p.fail(importError(err))
-	}
+	q.Table = p.readingOptions(c.maxBody(), maxFilePunches)
 	mode, known := map[string]undo.Mode{"": undo.Add, "add": undo.Add, "replace": undo.Replace, "undo": undo.Undo}[p.text("mode")]
 	if !known {
 		p.fail(punch.InvalidField("mode", "must be add, replace or undo"))
@@ -131,9 +125,19 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 	}
 
 	body := wirePunchFile{File: file.Report, Waiting: table.Unreported(c.at).String()}
-	plan, err := file.Compare(c.ctx, storedFiles{a, c}, func(found undo.Comparison) {
+	// If only the totals need a preview, its failure does not fail the import. Their rows are then compared with their times.
+	var previewed *punchfile.Plan
+	var impact *effect.Impact
+	plan, err := file.Settle(c.ctx, storedFiles{a, c}, func(found undo.Comparison) {
 		body.Overlaps = append(body.Overlaps, found.Overlaps...)
 		body.BesideLive = append(body.BesideLive, found.BesideLive...)
+	}, func(plan *punchfile.Plan) []summary.PaidDay {
+		var err error
+		if impact, err = a.previewPlan(c, plan); err != nil {
+			return nil
+		}
+		previewed = plan
+		return impact.Paid
 	})
 	defer plan.Close() //nolint:staticcheck // it must be closed after an error too
 	switch {
@@ -143,15 +147,18 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		return reply{}, importError(&table.Error{Code: "tangled", Message: err.Error()})
 	case err == nil:
 		body.describe(file, plan, refused)
-		err = a.followPlan(c, &q, plan, &body)
+		err = a.followPlan(c, &q, file, plan, &body)
 	}
-	if err == nil {
-		err = a.previewFile(c, q.impact, file, plan, &body)
+	if err == nil && q.impact && previewed != plan {
+		impact, err = a.previewPlan(c, plan)
 	}
 	if err != nil {
 		return reply{}, readError(err)
 	}
-	body.Causes = causesOf(file.Report, nil)
+	if q.impact {
+		impact.Paid = nil
+		body.Impact = impact
+	}
 	c.buf.Reset()
 	return reply{status: http.StatusOK}, json.MarshalWrite(c.buf, body, jsontext.AllowInvalidUTF8(true))
 }
@@ -170,12 +177,12 @@ func (c *call) punchFileError(file *punchfile.File, err error) error {
 	return importError(err)
 }
 
-// followPlan stores the record of the import if the caller confirms a preview, provided that the comparison still has the same result.
-func (a *API) followPlan(c *call, q *punchFileQuery, plan *punchfile.Plan, body *wirePunchFile) error {
+// followPlan stores the record of the import, and its held-back rows, if the caller confirms a preview, provided that the comparison still has the same result.
+func (a *API) followPlan(c *call, q *punchFileQuery, file *punchfile.File, plan *punchfile.Plan, body *wirePunchFile) error {
 	if q.confirm != "" && q.confirm != body.Digest {
 		return &punch.Error{Code: punch.Conflict, Field: "confirm", Message: "the punches of these dates have changed since the preview; preview the file again"}
 	}
-	if plan.Stops() || q.confirm == "" {
+	if q.confirm == "" {
 		return nil
 	}
 	for batch := range punchfile.Batches(plan.Records()) {
@@ -183,39 +190,30 @@ func (a *API) followPlan(c *call, q *punchFileQuery, plan *punchfile.Plan, body 
 			return err
 		}
 	}
-	return plan.Err()
-}
-
-// previewFile compares the file's totals with the plan's effect, and adds that effect if the caller wants it. If only the totals
-// need it, a preview that fails does not fail the import, and the report counts those rows as not compared.
-func (a *API) previewFile(c *call, wanted bool, file *punchfile.File, plan *punchfile.Plan, body *wirePunchFile) error {
-	var impact *effect.Impact
-	draft, err := a.draftFor(c, !plan.Stops() && (wanted || file.StatesTotals()))
-	if draft != nil && err == nil {
-		var proposal punchfile.Proposal
-		for share := range plan.Shares() {
-			proposal.Add(&share)
-		}
-		propose(draft, &proposal, c.at)
-		impact, err = a.impact(c, draft)
-	}
-	if err != nil && wanted {
+	stored, err := a.store.HeldRows(c.ctx, c.caller.Company)
+	if err != nil || q.Mode == undo.Undo {
 		return err
 	}
-	if impact == nil {
-		file.CompareTotals(nil)
-		return plan.Err()
-	}
-	file.CompareTotals(impact.Paid)
-	impact.Paid = nil
-	if wanted {
-		body.Impact = impact
-	}
-	return plan.Err()
+	put, gone := file.HeldChanges(stored)
+	return cmp.Or(plan.Err(), a.store.SaveHeldRows(c.ctx, c.by(), c.caller.Company, put, gone))
 }
 
-// describe fills in the response. While overlaps are unresolved it has nothing to send, so that a program that knows nothing
-// of overlaps stops too.
+// previewPlan returns what a plan would do to people's hours.
+func (a *API) previewPlan(c *call, plan *punchfile.Plan) (*effect.Impact, error) {
+	draft, err := a.draftFor(c, true)
+	if err != nil {
+		return nil, err
+	}
+	var proposal punchfile.Proposal
+	for share := range plan.Shares() {
+		proposal.Add(&share)
+	}
+	propose(draft, &proposal, c.at)
+	impact, err := a.impact(c, draft)
+	return impact, cmp.Or(err, plan.Err())
+}
+
+// describe fills in the response.
 func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, refused []rosterfile.Refusal) {
 	w.Digest = plan.Digest()
 	w.Lacking = plan.Lacking
@@ -226,13 +224,12 @@ func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, ref
 	slices.Sort(w.BesideLive)
 	slices.SortStableFunc(w.Overlaps, func(a, b undo.Overlap) int { return cmp.Compare(a.Line, b.Line) })
 	for i := range w.Overlaps {
-		o := &w.Overlaps[i]
-		o.Name = file.People.Name(o.Employee)
-		if plan.Stops() {
-			fault := &table.Error{Code: "overlap", Message: "the row overlaps a different one that was imported earlier; mode=replace replaces that one"}
-			refused = append(refused, rosterfile.Refusal{Number: o.Line, Err: fault})
-		}
+		w.Overlaps[i].Name = file.People.Name(w.Overlaps[i].Employee)
 	}
+	w.Causes = inParameters(file.Findings.Causes())
+	w.Doubts = inParameters(file.Findings.Doubts())
+	w.Held = len(file.Held)
+	slices.SortStableFunc(refused, func(a, b rosterfile.Refusal) int { return a.Number - b.Number })
 	w.Refused = newWireRosterResult(&rosterfile.Result{Refused: refused}, true).Refused
 	for step := range plan.Steps() {
 		if step.Waits {
@@ -241,14 +238,10 @@ func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, ref
 		if step.Action == punchfile.Keep {
 			w.Kept++
 		}
-		if !plan.Stops() {
-			w.Corrections = append(w.Corrections, step.Corrections...)
-		}
+		w.Corrections = append(w.Corrections, step.Corrections...)
 	}
-	if !plan.Stops() {
-		w.Parts = slices.Collect(plan.Parts())
-	}
-	if plan.Sends() {
+	w.Parts = slices.Collect(plan.Parts())
+	if !plan.IsUndo() {
 		w.addPunches(file)
 	}
 }

@@ -233,3 +233,8 @@ func (s storedFiles) PlannedZones(ctx context.Context, q table.PlanQuery) (plan 
 	}
 	return plan, err
 }
+
+// TakenIDs implements punchfile.Roster.
+func (s storedFiles) TakenIDs(ctx context.Context, among []string) (badges, erased []string, err error) {
+	return s.api.store.TakenIDs(ctx, s.call.caller.Company, among)
+}

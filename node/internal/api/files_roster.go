@@ -43,6 +43,7 @@ var fileMedia = []string{
 
 // asParameters rewords advice that names the flags of the import commands.
 var asParameters = strings.NewReplacer(
+	"--answer", "the parameter answer", "--encoding", "the parameter encoding",
 	"--date-order", "the parameter date_order", "--map", "the parameter map", "--sheet", "the parameter sheet", "--calendar", "the parameter calendar",
 	"--ignore", "the parameter ignore", "--source", "the parameter source", "--zone", "the parameter zone", "--means", "the parameter means",
 	"--date", "the parameter date", "--repeat-names", "the parameter repeat_names",
@@ -58,8 +59,7 @@ type importQuery struct {
 }
 
 func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
-	p := c.parameters("rebuild", "dry_run", "impact", "ask", "map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names",
-		"part", "part_rows", "ask_values", "repeat_names")
+	p := c.parameters(append(readingParameters(), "rebuild", "dry_run", "calendar", "ids_from_names", "part", "part_rows")...)
 	media, _, _ := mime.ParseMediaType(c.r.Header.Get("Content-Type"))
 	q.isJSON = media == "application/json"
 	q.rebuild = p.flag("rebuild")
@@ -67,47 +67,44 @@ func (c *call) importQuery(kind roster.Kind) (q importQuery, err error) {
 	q.impact = p.flag("impact")
 	q.dryRun = q.dryRun || q.impact
 	q.rebuild = q.rebuild || (q.impact && slices.Contains(ruleKinds, kind))
-	q.Ask = p.flag("ask")
-	p.readingFlags(&q.Options)
-	q.Sheet = p.text("sheet")
-	q.DateOrder = table.DateOrder(p.text("date_order"))
+	q.Options = p.readingOptions(c.maxBody(), maxRosterEntries)
 	q.Calendar = p.values.Get("calendar")
 	q.IDsFromNames = p.flag("ids_from_names")
 	q.Part = p.filePart(kind)
 	q.PartRows = p.partRows()
-	q.Ignore = p.values["ignore"]
-	q.Means = p.values["means"]
-	for _, name := range []string{"map", "ignore", "means", "sheet", "date_order", "calendar", "ids_from_names", "part"} {
+	for _, name := range []string{"map", "ignore", "means", "sheet", "date_order", "encoding", "calendar", "ids_from_names", "part"} {
 		if q.isJSON && p.values.Has(name) {
 			p.fail(punch.InvalidField(name, "applies only to files, not to JSON"))
 		}
 	}
-	if q.Map, err = table.ParseMap(p.values["map"]); err != nil {
-		p.fail(importError(err))
-	}
 	return q, p.err
 }
 
-// readingFlags reads the options that every import of a table has.
-func (p *parameters) readingFlags(opts *table.Options) {
-	opts.AskValues = p.flag("ask_values")
-	opts.Ask = opts.Ask || opts.AskValues
-	opts.RepeatNames = p.flag("repeat_names")
+// readingParameters are those of every import. ask and ask_values have no effect, because every caller is asked.
+func readingParameters() []string {
+	return []string{"impact", "map", "ignore", "means", "answer", "sheet", "date_order", "encoding", "repeat_names", "ask", "ask_values"}
 }
 
-// causesOf ranks the causes of the warnings about a file and about its entries, and gives their advice in the API's words.
-func causesOf(report *table.Report, ofEntries table.Causes) table.Causes {
-	all := ofEntries
-	if report != nil {
-		all = slices.Concat(report.Causes, ofEntries)
+func (p *parameters) readingOptions(maxBytes int64, maxRows int) table.Options {
+	columns, err := table.ParseMap(p.values["map"])
+	if err != nil {
+		p.fail(importError(err))
 	}
-	all = all.Ranked()
-	for _, cause := range all {
+	return table.Options{
+		Map: columns, Ignore: p.values["ignore"], Means: p.values["means"], Answers: p.values["answer"], Sheet: p.text("sheet"),
+		DateOrder: table.DateOrder(p.text("date_order")), Encoding: p.text("encoding"), RepeatNames: p.flag("repeat_names"),
+		MaxBytes: maxBytes, MaxRows: maxRows,
+	}
+}
+
+// inParameters gives the advice about some causes in the API's words.
+func inParameters(causes []table.Cause) []table.Cause {
+	for _, cause := range causes {
 		for i := range cause.Examples {
 			cause.Examples[i].Message = asParameters.Replace(cause.Examples[i].Message)
 		}
 	}
-	return all
+	return causes
 }
 
 // filePart returns which part of a file of employees to import, or 0 for the whole file.
@@ -149,8 +146,6 @@ func (a *API) changeRoster(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	q.MaxBytes = c.maxBody()
-	q.MaxRows = maxRosterEntries
 	return a.withImportBody(c, func() (reply, error) {
 		result, err := c.importBody(kind, &q)
 		if err == nil && q.Part == 0 && onlyOwnPay(&result) {
@@ -196,7 +191,7 @@ func (a *API) withImportBody(c *call, answer func() (reply, error)) (reply, erro
 
 // answerImport responds with the result of an import, or with the error that ended it.
 func (c *call) answerImport(result *wireRosterResult, err error) (reply, error) {
-	if punch.CodeOf(err) == punch.TooLarge && (len(result.Refused) >= table.MaxRefused || result.Created+result.Changed > 0) {
+	if punch.CodeOf(err) == punch.TooLarge && (len(result.Refused)-result.Held >= table.MaxRefused || result.Created+result.Changed > 0) {
 		// Earlier lines are stored by now, and the caller needs the refusals to correct the file.
 		problem := newProblem(punch.AsError(err), tracing.TraceID(c.ctx))
 		problem.Result = result
@@ -222,6 +217,7 @@ func (c *call) importBody(kind roster.Kind, q *importQuery) (rosterfile.Result, 
 	}
 	in.MaxEntries = maxRosterEntries
 	in.MaxPINs = maxRosterPINs
+	in.Answers = q.Answers
 	if q.isJSON {
 		return in.JSON(ctx, kind, c.buf.Bytes())
 	}
@@ -266,10 +262,12 @@ type wireRosterResult struct {
 	Changed      int                 `json:"changed"`
 	Unchanged    int                 `json:"unchanged"`
 	Refused      []wireRosterRefusal `json:"refused"`
+	Held int `json:"held,omitzero"`
+	Doubts []table.Cause `json:"doubts,omitempty"`
 	Skipped      []table.Skipped     `json:"skipped,omitempty"`
 	Warnings     []wireRosterWarning `json:"warnings,omitempty"`
 	MoreWarnings int                 `json:"more_warnings,omitzero"`
-	Causes       table.Causes        `json:"causes,omitempty"`
+	Causes       []table.Cause        `json:"causes,omitempty"`
 	DryRun       bool                `json:"dry_run,omitzero"`
 	SavedAs      string              `json:"saved_as,omitempty"`
 	File         *table.Report       `json:"file,omitzero"`
@@ -295,11 +293,15 @@ type wireRosterRefusal struct {
 
 func newWireRosterResult(r *rosterfile.Result, dryRun bool) wireRosterResult {
 	w := wireRosterResult{
-		Read: r.Read, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, MoreWarnings: r.MoreWarnings, DryRun: dryRun, File: r.Report,
-		Holidays: r.Holidays, Causes: causesOf(r.Report, r.Causes),
+		Read: r.Read, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, Held: r.Held, DryRun: dryRun, File: r.Report, SavedAs: r.SavedAs,
+		Holidays: r.Holidays, Causes: inParameters(r.Findings.Causes()), Doubts: inParameters(r.Findings.Doubts()), MoreWarnings: r.Findings.MoreNotes,
 	}
-	for _, warning := range r.Warnings {
-		w.Warnings = append(w.Warnings, wireRosterWarning{warning.Number, warning.Field, warning.Detail, warning.Suggestion})
+	for _, note := range r.Findings.Notes {
+		entry := wireRosterWarning{Number: note.Line, Field: string(note.Code), Detail: note.Message}
+		if note.Code == "kind" {
+			entry.Suggestion = note.Value
+		}
+		w.Warnings = append(w.Warnings, entry)
 	}
 	for _, skipped := range r.Skipped {
 		w.Skipped = append(w.Skipped, table.Skipped{Line: skipped.Number, Reason: skipped.Err.Error()})

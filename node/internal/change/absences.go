@@ -42,11 +42,8 @@ func (list Absences) decide(d *decision) error {
 		a := &list[i]
 		d.entry(a.Employee, func() roster.Outcome {
 			o := d.putBesideUnpaid(*a, unpaid)
-			if opening := d.recentOpening(a, index); opening != nil && o.State == roster.Created && o.Warning == "" {
-				o.WarningField = "opening"
-				o.Warning = fmt.Sprintf("and the person's other leave from %s on are deducted from the opening balance of that date; "+
-					"if that balance has deducted them already, raise it", opening.Date)
-				delete(index, a.Employee) // one warning for each person is enough
+			if opening := d.recentOpening(a, index); opening != nil && o.State == roster.Created {
+				o.Remark(table.AfterOpening, "is deducted from the opening balance of %s; if that balance has deducted it already, raise the balance first", opening.Date)
 			}
 			return o
 		})
@@ -70,18 +67,18 @@ func (d *decision) recentOpening(a *roster.Absence, index entryIndex) *ledger.En
 }
 
 func (d *decision) putBesideUnpaid(a roster.Absence, unpaid *unpaidLeave) roster.Outcome {
-	const warning = "falls into unpaid leave, which stays unpaid; to pay the sickness, remove that leave first"
+	const note = "falls into unpaid leave, which stays unpaid; to pay the sickness, remove that leave first"
 	if a.Remove {
 		return d.putAbsence(&a)
 	}
 	entered := a.Absence
 	a.Absence = unpaid.beside(a.Employee, a.ID, entered)
 	if a.Kind == "" {
-		return roster.Outcome{State: roster.Unchanged, Warning: "is left out, because it " + warning}
+		return roster.Outcome{State: roster.Unchanged, Findings: []table.Finding{table.Found("date", "is left out, because it "+note)}}
 	}
 	o := d.putAbsence(&a)
 	if a.Absence != entered {
-		o.Warning = strings.TrimPrefix(o.Warning+" and partly "+warning, " and ")
+		o.Remark("date", "partly "+note)
 	}
 	ids := SlotIDs[:]
 	if a.ID != "" {
@@ -111,12 +108,12 @@ func (d *decision) putAbsence(a *roster.Absence) (o roster.Outcome) {
 	}
 	if !a.Remove && ((a.ID == "" && o.State != roster.Unchanged) || a.Kind == leave.Sick) && d.replaceLeave(a.Employee, a.Absence) {
 		o.State = roster.Changed
-		o.Warning = strings.TrimPrefix(o.Warning+" and replaces approved leave", " and ")
+		o.Remark(replacing(a), "replaces approved leave")
 	}
 	return o
 }
 
-// apply frees the slots that the entry overlaps, and then stores the entry unless it is a removal. The outcome's warning
+// apply frees the slots that the entry overlaps, and then stores the entry unless it is a removal. The outcome's finding
 // names each different absence that is lost as a result. A removal of the full day does not remove a partial absence of
 // another kind, because a line that merely leaves out the part also means the full day.
 func (s *slots) apply(a *roster.Absence) roster.Outcome {
@@ -151,6 +148,16 @@ func (s *slots) apply(a *roster.Absence) roster.Outcome {
 	if !a.Remove {
 		s[free] = a.Absence
 	}
-	outcome.Warning = strings.Join(notes, " and ")
+	if notes != nil {
+		outcome.Remark(replacing(a), "%s", strings.Join(notes, " and "))
+	}
 	return outcome
+}
+
+// replacing returns the code for an entry that takes another absence away. For a removal that is its purpose, and for sickness it is the rule.
+func replacing(a *roster.Absence) table.Code {
+	if a.Remove || a.Kind == leave.Sick {
+		return "date"
+	}
+	return table.ReplacesLeave
 }

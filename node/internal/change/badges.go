@@ -41,8 +41,8 @@ func (list Badges) decide(d *decision) error {
 		other := slices.IndexFunc(held[b.Badge], func(h fold.Holding) bool {
 			return h.Employee != b.Employee && employment.Overlap(attendance.Employment{From: b.From, To: b.To}, attendance.Employment{From: h.From, To: h.To})
 		})
-		if o := &d.plan.Outcomes[i]; other >= 0 && !b.Remove && o.Warning == "" {
-			o.Warning = "overlaps the time in which " + held[b.Badge][other].Employee + " has the badge; the one that begins later gets the punches"
+		if o := &d.plan.Outcomes[i]; other >= 0 && !b.Remove && o.State != roster.Unchanged && o.Err == nil {
+			o.Remark(table.BadgeOverlap, "overlaps the time in which %s has the badge", held[b.Badge][other].Employee)
 		}
 	}
 	return nil
@@ -89,8 +89,7 @@ func (d *decision) putBadge(b roster.Badge) roster.Outcome {
 	}
 	o := set(d.next.Badges, key, Holding{b.Employee, b.To.UTC()}, b.Remove, nil)
 	if collides {
-		o.WarningField = "badge"
-		o.Warning = "gives " + b.Employee + " the punches of the employee whose id is " + b.Badge
+		o.Remark("badge", "gives %s the punches of the employee whose id is %s", b.Employee, b.Badge)
 	}
 	return o
 }

@@ -13,6 +13,7 @@ package change
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -25,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -61,6 +63,11 @@ type Request struct {
 	Home region.Name
 	// Observe, unless it is nil, gets the plan of a dry run. An import makes many changes, and its preview needs them all.
 	Observe func(*Plan)
+	// Answers has an import's answers to doubts. It may be nil.
+	Answers *table.Findings
+	// Withhold, unless it is nil, gets the outcomes of a batch, and returns the indexes of the entries that must not be stored because of
+	// their findings. The batch is then decided again without them.
+	Withhold func([]roster.Outcome) []int
 	// Settle brings days up to date in a node, where that must give way to punches, and reports whether it has finished. If it is nil,
 	// the store folds them at once.
 	Settle func(fold.Settlement) (done bool)
@@ -104,7 +111,9 @@ func (r *Request) selves() []string {
 
 // actionOf returns the permission that a change requires.
 func actionOf(c Change) auth.Action {
-	switch c.(type) {
+	switch c := c.(type) {
+	case ImportAnswers:
+		return c.action()
 	case Shifts, ImportedShifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
 		return rights.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
@@ -141,9 +150,9 @@ type decision struct {
 	version *string
 	// subjects has the employee, badge or rule that each entry of a batch concerns.
 	subjects []string
-	// barred has the indexes of the entries that must be refused, because an earlier attempt found that they change the
-	// actor's own pay.
-	barred map[int]bool
+	// barred has the outcomes of the entries that must be refused, by their indexes. An earlier attempt has found that they change the
+	// actor's own pay, or that they are in doubt.
+	barred map[int]roster.Outcome
 
 	addressed map[string][]string               // the people to whom this change has given each e-mail address
 	rules     func() (*attendance.Rules, error) // compiles the stored rules on first use
@@ -159,12 +168,15 @@ type decision struct {
 // from the start without them, so that the rest of a file is still imported. Each such round repeats the work of the
 // whole batch.
 func Decide(r *Request, f *Facts, c Change) (*Plan, error) {
-	barred := make(map[int]bool)
+	barred := make(map[int]roster.Outcome)
 	for {
 		d := &decision{Request: r, stored: f, next: f.clone(), action: actionOf(c), barred: barred, addressed: make(map[string][]string)}
 		d.rules = sync.OnceValues(func() (*attendance.Rules, error) { return attendance.NewRules(f.ruleSet()) })
 		if err := d.run(c); err != nil {
 			return nil, err
+		}
+		if d.withhold() {
+			continue
 		}
 		own, err := d.ownPay()
 		if err != nil {
@@ -259,8 +271,8 @@ func (d *decision) checkReach(employees ...string) error {
 // entry decides the next entry of a batch, and records its outcome. A rule that refuses the entry must leave d.next as it
 // was, because the other entries are still written.
 func (d *decision) entry(subject string, rule func() roster.Outcome) {
-	outcome := roster.Outcome{Err: ErrOwnPay}
-	if !d.barred[len(d.subjects)] {
+	outcome, barred := d.barred[len(d.subjects)]
+	if !barred {
 		outcome = rule()
 	}
 	d.subjects = append(d.subjects, subject)
@@ -272,7 +284,24 @@ func (d *decision) entry(subject string, rule func() roster.Outcome) {
 func (d *decision) bar(subjects []string) (found bool) {
 	for i, subject := range d.subjects {
 		if d.plan.Outcomes[i].State != roster.Unchanged && slices.Contains(subjects, subject) {
-			d.barred[i] = true
+			d.barred[i] = roster.Outcome{Err: ErrOwnPay}
+			found = true
+		}
+	}
+	return found
+}
+
+// errWithheld is the outcome of an entry that Request.Withhold has named.
+var errWithheld = errors.New("the entry is in doubt")
+
+// withhold bars the entries that Request.Withhold names, and reports whether any of them is new.
+func (d *decision) withhold() (found bool) {
+	if d.Withhold == nil {
+		return false
+	}
+	for _, i := range d.Withhold(d.plan.Outcomes) {
+		if _, barred := d.barred[i]; !barred {
+			d.barred[i] = roster.Outcome{Err: errWithheld, Findings: d.plan.Outcomes[i].Findings}
 			found = true
 		}
 	}

@@ -5,11 +5,12 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
+	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
@@ -39,6 +40,7 @@ const daysInYear = 366
 func (list OpeningBalances) needs() (Needs, error) {
 	n := Needs{Documents: []DocumentKey{{"", AllowancesDocument}}}
 	for _, o := range list {
+		n.Past = n.Past || o.Kind == attendance.BankedOvertime
 		n.People = append(n.People, o.Employee)
 		n.Entries = append(n.Entries, o.Employee)
 		n.Documents = append(n.Documents, DocumentKey{o.Employee, AllowancesDocument})
@@ -54,32 +56,56 @@ func (list OpeningBalances) decide(d *decision) error {
 		return err
 	}
 	index := d.stored.entryIndex()
+	// One row that looks like hours, or like a whole year's leave, puts the same doubt on the file's other rows.
+	var habits fileHabits
 	for _, o := range list {
-		d.entry(o.Employee, func() roster.Outcome { return d.importOpening(&o, company, index) })
+		rule, _ := (&leave.Account{Company: company}).Rule(o.Kind, company.YearStarts.YearOf(o.Date))
+		months := monthsOf(&o, rule, company.YearStarts)
+		habits.wholeYear = habits.wholeYear || (months.toCome > 0 && o.Balance+o.Booked-o.Carried > months.earned)
+		habits.hours = habits.hours || (o.Unit == "" && max(o.Balance, *cmp.Or(o.Allowance, &o.Balance)) > mostLikelyDays)
+	}
+	for _, o := range list {
+		d.entry(o.Employee, func() roster.Outcome {
+			if err := d.checkReach(o.Employee); err != nil {
+				return roster.Outcome{Err: err}
+			}
+			if o.Kind == attendance.BankedOvertime {
+				return d.importBanked(&o, company, index)
+			}
+			return d.importOpening(&o, company, index, habits)
+		})
 	}
 	return nil
 }
 
-func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index entryIndex) roster.Outcome {
-	if err := d.checkReach(o.Employee); err != nil {
-		return roster.Outcome{Err: err}
-	}
+// fileHabits says what some rows of a file suggest about all of them.
+type fileHabits struct{ hours, wholeYear bool }
+
+// ask adds a doubt to an outcome, and returns its answer.
+func (d *decision) ask(o *roster.Outcome, code table.Code, format string, args ...any) string {
+	o.Remark(code, format, args...)
+	return d.Answers.Answer(table.Finding{Code: code})
+}
+
+func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index entryIndex, habits fileHabits) (outcome roster.Outcome) {
 	personal, err := d.next.policy(o.Employee)
 	if err != nil {
 		return roster.Outcome{Err: err}
 	}
 	account := &leave.Account{Company: company, Personal: personal, Entries: d.stored.entriesOf(o.Employee, index)}
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
-	unit := o.Unit
-	if unit == "" {
-		unit = rule.Unit()
+	unit := cmp.Or(o.Unit, rule.Unit())
+	if o.Unit == "" && unit == "days" && (habits.hours || d.Answers.Answer(table.Finding{Code: table.NoUnit}) != "") {
+		if d.ask(&outcome, table.NoUnit, "has no unit, and the file has figures that are large for days") == "hours" {
+			unit = "hours"
+		}
 	}
 	if unit != "days" && unit != "hours" {
 		return roster.Outcome{Err: punch.InvalidField("unit", "must be days or hours, is %.64q", unit)}
 	}
-	doubts := d.doubtOpening(o, unit, account)
-	if err := setAllowance(&doubts, o, unit, account); err != nil {
-		return roster.Outcome{Err: err}
+	d.doubtOpening(&outcome, o, account, habits)
+	if err := d.setAllowance(&outcome, o, unit, account); err != nil {
+		return roster.Outcome{Err: err, Findings: outcome.Findings}
 	}
 	document, err := EncodeDocument(AllowancesDocument, account.Personal)
 	if err != nil {
@@ -91,12 +117,11 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 		Carried: o.Carried, Expires: o.Expires,
 	}
 	if err := d.checkEntry(o.Employee, account, &entry); err != nil {
+		return roster.Outcome{Err: err, Findings: outcome.Findings}
+	}
+	if err := d.doubtLaterLeave(&outcome, o, &entry, account); err != nil {
 		return roster.Outcome{Err: err}
 	}
-	if err := d.doubtLaterLeave(&doubts, o, &entry, account); err != nil {
-		return roster.Outcome{Err: err}
-	}
-	outcome := roster.Outcome{WarningField: doubts.field, Warning: strings.Join(doubts.texts, "; it also ")}
 	outcome.State = d.putOpening(o.Employee, entry, company.YearStarts, index)
 	if !same(personal, account.Personal) {
 		d.next.Documents[DocumentKey{o.Employee, AllowancesDocument}] = []byte(document)
@@ -105,9 +130,38 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	return outcome
 }
 
-// setAllowance gives the account the allowance of an opening balance, if it has one. It adds a doubt if that overrides the
+// importBanked adds hours that were banked elsewhere. The bank has no opening balance, because each of its hours has a rate and a date of
+// expiry, so they become a manual entry.
+func (d *decision) importBanked(o *OpeningBalance, company leave.Policy, index entryIndex) (outcome roster.Outcome) {
+	if o.Unit == "days" {
+		return roster.Outcome{Err: punch.InvalidField("unit", "must be hours for banked overtime")}
+	}
+	key := EntryKey{o.Employee, o.id()}
+	entry := ledger.Entry{ID: key.ID, Kind: o.Kind, Type: ledger.Manual, Date: o.Date, Quantity: ledger.In("hours", o.Balance+o.Booked), Reason: "Imported balance"}
+	account := &leave.Account{Company: company, Entries: d.stored.entriesOf(o.Employee, index)}
+	if _, exists := d.next.Entries[key]; !exists && entry.Value() == 0 {
+		return outcome
+	}
+	if entry.Value() > 0 {
+		rate := d.ask(&outcome, table.BankRate, "does not say at which rate these hours are paid if they expire")
+		entry.Multiplier, _ = strconv.ParseFloat(rate, 64) // 0 while the doubt is open
+		entry.Multiplier = max(1, entry.Multiplier)
+		entry.Expires = o.Expires
+	}
+	isOther := func(e ledger.Entry) bool { return e.Kind == o.Kind && e.ID != key.ID }
+	hasBanked := d.stored.FirstPunch < o.Date && bank.Exists([]attendance.Settings{*d.stored.settingsOn(o.Date - 1)})
+	if hasBanked || slices.ContainsFunc(account.Entries, isOther) {
+		outcome.Remark(table.BankAdds, "comes on top of the hours that the person may have in the bank already")
+	}
+	err := d.checkEntry(o.Employee, account, &entry)
+	stored := set(d.next.Entries, key, entry, false, err)
+	stored.Findings = outcome.Findings
+	return stored
+}
+
+// setAllowance gives the account the allowance of an opening balance, if it has one. That is a doubt if it overrides the
 // allowance of later years, even with an equal figure, because the person then no longer follows the company's changes.
-func setAllowance(found *doubts, o *OpeningBalance, unit string, account *leave.Account) error {
+func (d *decision) setAllowance(outcome *roster.Outcome, o *OpeningBalance, unit string, account *leave.Account) error {
 	if o.Allowance == nil {
 		return nil
 	}
@@ -116,27 +170,15 @@ func setAllowance(found *doubts, o *OpeningBalance, unit string, account *leave.
 	if err := account.SetAllowance(o.Kind, o.Date, ledger.In(unit, *o.Allowance)); err != nil {
 		return err
 	}
-	if next.IsSet() && !same(before, account.Personal) {
-		found.add("allowance", "gets a personal allowance, which overrides the yearly allowance of %.6g %s in later years too; "+
-			"if the file's figure is prorated or includes carried leave, leave its column out, or after the import "+
-			"remove the personal allowance under Set allowances on the person's page", next.Value(), next.Unit())
+	const overrides = "has an allowance that would override the yearly %.6g %s in later years too, although it may be prorated or include carried leave"
+	if next.IsSet() && !same(before, account.Personal) && d.ask(outcome, table.OwnAllowance, overrides, next.Value(), next.Unit()) == "once" {
+		account.Personal = before
 	}
 	return nil
 }
 
-// doubts collects the reasons for which a person's balance will not be what a file says.
-type doubts struct {
-	field string // of the first reason
-	texts []string
-}
-
-func (all *doubts) add(field, format string, args ...any) {
-	all.field = cmp.Or(all.field, field)
-	all.texts = append(all.texts, fmt.Sprintf(format, args...))
-}
-
 // doubtLaterLeave adds a doubt if what is recorded from the date of a balance on is not what the file has deducted.
-func (d *decision) doubtLaterLeave(found *doubts, o *OpeningBalance, opening *ledger.Entry, account *leave.Account) error {
+func (d *decision) doubtLaterLeave(outcome *roster.Outcome, o *OpeningBalance, opening *ledger.Entry, account *leave.Account) error {
 	rules, err := d.rules()
 	if err != nil {
 		return err
@@ -145,48 +187,53 @@ func (d *decision) doubtLaterLeave(found *doubts, o *OpeningBalance, opening *le
 	account.Calendar = leave.NewCalendar(t, rules)
 	account.Absences = slices.DeleteFunc(slices.Clone(t.Absences), func(a attendance.Absence) bool { return a.Date < t.From || a.Date > t.To })
 	if since := account.SinceOpening(opening); ledger.Round(since+o.Booked) != 0 {
-		found.add("later_leave", "leaves %.6g %s and not %.6g, because the leave and the entries that are recorded from %s on come to %.6g, "+
+		outcome.Remark(table.LaterLeave, "leaves %.6g %s and not %.6g, because the leave and the entries that are recorded from %s on come to %.6g, "+
 			"and the file allows for %.6g", ledger.Round(opening.Value()+since), opening.Unit(), o.Balance, o.Date, ledger.Round(-since), o.Booked)
 	}
 	return nil
 }
 
-// mostLikelyDays is the most leave that is taken for days without a warning. Three weeks are already more in hours.
+// mostLikelyDays is the most leave that is taken for days without a question. Three weeks are already more in hours.
 const mostLikelyDays = 99
 
-// doubtOpening returns each way in which the company's rules will lead to another balance than the file suggests. The account
+// doubtOpening finds each way in which the company's rules would lead to another balance than the file suggests. The account
 // must not have the file's allowance yet.
-func (d *decision) doubtOpening(o *OpeningBalance, unit string, account *leave.Account) (found doubts) {
-	doubt := found.add
+func (d *decision) doubtOpening(outcome *roster.Outcome, o *OpeningBalance, account *leave.Account, habits fileHabits) {
 	years := account.Company.YearStarts
 	year := years.YearOf(o.Date)
 	rule, _ := account.Rule(o.Kind, year)
 	next, _ := account.Rule(o.Kind, year+1)
-	if early, toCome := earnedTooEarly(o, rule, years); early {
-		doubt("accrual", "is more than the year can have earned by then, and the later months add %.6g; "+
-			"if the balance includes those, deduct them, or let the rule grant the year's leave in advance", toCome)
+
+	months := monthsOf(o, rule, years)
+	mayInclude := habits.wholeYear || max(o.Balance+o.Booked-o.Carried, o.Granted) > months.earned || d.Answers.Answer(table.Finding{Code: table.MonthsToCome}) != ""
+	switch {
+	case months.toCome == 0, 0 < o.Granted && o.Granted <= months.earned:
+	case ledger.Round(o.Granted-months.allowance) == 0:
+		outcome.Remark("whole_year", "starts from the whole year's allowance, so the %.6g that the later months earn are not added again", months.toCome)
+		o.Balance -= months.toCome
+	case mayInclude && d.ask(outcome, table.MonthsToCome, "may include the months to come, which earn %.6g", months.toCome) == "included":
+		o.Balance -= months.toCome
 	}
+
 	// If a balance's year is over, or ends within a week of its date, there is no time to use it. Its sender then expects it
 	// to be carried over.
 	const daysInWeek = 7
 	noTimeLeft := years.Last(year) < max(d.today, o.Date+daysInWeek)
 	meantToCarry := next.CarryOver != nil || noTimeLeft
 	if o.Balance != 0 && rule.CarryOver == nil && meantToCarry {
-		doubt("carry_over", "loses its balance at the end of that leave year; to keep the balance, "+
+		outcome.Remark(table.NotCarried, "would lapse at the end of that leave year; to keep the balance, "+
 			"let a rule that carries leave over begin in %d", year)
 	}
 	if last := d.lastDayOf(o.Employee); rule.Accrual == leave.Prorated && o.Date < last && last < years.Last(year) {
-		doubt("last_day", "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
+		outcome.Remark(table.AfterLastDay, "loses the allowance for the time after the last day, %s; if the file has deducted that already, add it back", last)
 	}
-	if o.Unit == "" && unit == "days" && max(o.Balance, *cmp.Or(o.Allowance, &o.Balance)) > mostLikelyDays {
-		doubt("unit", "is read as days, because the file names no unit; if it is hours, add a column Unit")
-	}
-	return found
 }
 
-// earnedTooEarly reports whether a balance seems to include the months to come of leave that is earned month by month, and returns how
-// much those earn.
-func earnedTooEarly(o *OpeningBalance, rule leave.Rule, years leave.YearStart) (early bool, toCome float64) {
+// accrual divides the allowance of leave that is earned month by month at the date of a balance. The month of that date is in both parts,
+// because the balance may include it. It is zero for other leave.
+type accrual struct{ allowance, earned, toCome float64 }
+
+func monthsOf(o *OpeningBalance, rule leave.Rule, years leave.YearStart) accrual {
 	year := years.YearOf(o.Date)
 	allowance := rule.Value()
 	if o.Allowance != nil {
@@ -194,17 +241,19 @@ func earnedTooEarly(o *OpeningBalance, rule leave.Rule, years leave.YearStart) (
 	}
 	first := years.Last(year-1) + 1
 	const months = 12
-	begun := 0 // The month of the balance may be included in it.
+	begun := 0
 	for begun < months && !first.Time().AddDate(0, begun, 0).After(o.Date.Time()) {
 		begun++
 	}
-	earned := allowance * float64(begun) / months
 	ended := begun
 	if !first.Time().AddDate(0, begun, -1).Equal(o.Date.Time()) {
 		ended--
 	}
-	own := max(o.Balance+o.Booked-o.Carried, o.Granted)
-	return rule.Accrual == leave.Monthly && begun < months && own > earned+0.05, ledger.Round(allowance * float64(months-ended) / months)
+	if rule.Accrual != leave.Monthly || begun == months {
+		return accrual{}
+	}
+	const rounding = 0.05
+	return accrual{allowance, allowance*float64(begun)/months + rounding, ledger.Round(allowance * float64(months-ended) / months)}
 }
 
 // lastDayOf returns the last day of a person's employment, or zero if none is known.

@@ -182,31 +182,29 @@ func (d *decision) putPerson(e *roster.Employee) roster.Outcome {
 	}
 
 	if o.Err == nil && exists {
-		o.WarningField, o.Warning = d.warnOfEmployment(&old, &p, e.Gaps.Set)
+		d.remarkOnEmployment(&o, &old, &p, e.Gaps.Set)
 	}
 	switch {
-	case o.Err != nil, o.WarningField != "":
+	case o.Err != nil:
 	case holder != "":
-		o.WarningField = "badge"
-		o.Warning = "has an id that is also a badge of " + holder + ", who gets its punches while holding it"
+		o.Remark("badge", "has an id that is also a badge of %s, who gets its punches while holding it", holder)
 	case sharer != "":
-		o.WarningField = "email"
-		o.Warning = "shares its address with " + sharer + ", so a work account cannot tell them apart"
+		o.Remark("email", "shares its address with %s, so a work account cannot tell them apart", sharer)
 	}
 	return o
 }
 
-// warnOfEmployment describes an effect of a change of employment that the sender may not expect, if there is one.
-func (d *decision) warnOfEmployment(old, p *StoredPerson, gapsGiven bool) (field, warning string) {
-	switch {
-	case old.Grant.Privileged() && d.demotes(old, p):
-		return "roles", "rehires " + p.ID + " as an employee; an owner can give back the other roles"
-	case !gapsGiven && len(p.Periods) > len(old.Periods):
-		return "", "adds a period of employment; to replace the others instead, add an empty column employment_gaps"
-	case credential.Rehires(old.Periods, p.Periods, d.stored.Now):
-		return "", "takes " + p.ID + " back after the last day, so this person must sign in again on every device"
+// remarkOnEmployment describes the effects of a change of employment that the sender may not expect.
+func (d *decision) remarkOnEmployment(o *roster.Outcome, old, p *StoredPerson, gapsGiven bool) {
+	if old.Grant.Privileged() && d.demotes(old, p) {
+		o.Remark("roles", "rehires %s as an employee; an owner can give back the other roles", p.ID)
 	}
-	return "", ""
+	switch {
+	case !gapsGiven && len(p.Periods) > len(old.Periods):
+		o.Remark("date", "adds a period of employment; to replace the others instead, add an empty column employment_gaps")
+	case credential.Rehires(old.Periods, p.Periods, d.stored.Now):
+		o.Remark(table.Rehire, "takes %s back after the last day, so this person must sign in again on every device", p.ID)
+	}
 }
 
 // merge applies an entry to a person's record. An existing person keeps the values that the entry leaves out.

@@ -2,7 +2,6 @@ package change
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/fold"
@@ -29,9 +28,8 @@ func (list Assignments) decide(d *decision) error {
 	for _, a := range list {
 		d.entry(a.Employee, func() roster.Outcome {
 			outcome := set(d.next.Assignments, DayKey{a.Employee, a.From, a.Roster}, a.Schedule, a.Remove, d.spareOldDays(a.From))
-			if first := begins[a.Schedule]; !a.Remove && a.From < first {
-				outcome.WarningField = "schedule_begins"
-				outcome.Warning = fmt.Sprintf("assigns %q from %s, but that work pattern begins on %s, so the days before have no shifts; "+
+			if first := begins[a.Schedule]; !a.Remove && a.From < first && outcome.State != roster.Unchanged {
+				outcome.Remark(table.ScheduleBegins, "assigns %q from %s, but that work pattern begins on %s, so the days before have no shifts; "+
 					"let the pattern apply from %[2]s", a.Schedule, a.From, first)
 			}
 			return outcome

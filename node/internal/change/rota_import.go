@@ -13,7 +13,7 @@ import (
 )
 
 // ImportedShifts imports the shifts of dates, as drafts if the company plans in drafts. A person's date may occur only
-// once. An entry that is neither a shift nor a day off stands for an empty cell: it changes nothing, and warns if the date
+// once. An entry that is neither a shift nor a day off stands for an empty cell: it changes nothing, and has a note if the date
 // has a shift.
 type ImportedShifts []ImportedShift
 
@@ -78,8 +78,7 @@ func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *a
 	day := attendance.RosterOf(m.Timeline, rules)[0]
 	if c.Shift == nil && !c.Off {
 		if !day.Expected.From.IsZero() || !day.Standby.From.IsZero() {
-			o.WarningField = "shift"
-			o.Warning = "is empty, so the planned shift stays; write OFF to remove it"
+			o.Remark("shift", "is empty, so the planned shift stays; write OFF to remove it")
 		}
 		return nil, o
 	}
@@ -106,20 +105,16 @@ func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *a
 		o.State = roster.Created
 	}
 	if slices.ContainsFunc(m.Absences, func(a attendance.Absence) bool { return a.Date == day.WorkDate }) {
-		o.WarningField = "time_off"
-		o.Warning = "has time off, whose paid hours follow the planned shift"
+		o.Remark("time_off", "has time off, whose paid hours follow the planned shift")
 	}
 	if !entry.NoBreak && rota.PaysUsualLunch(c.Shift, d.stored.settingsOn(c.Date)) {
-		o.WarningField = "lunch"
-		o.Warning = "has no lunch, so none is deducted from it; to plan one, give its times in a column Break"
+		o.Remark(table.NoLunch, "has no lunch, so none is deducted from it; to plan one, give its times in a column Break")
 	}
 	if rota.DropsLunch(day.Shift, c.Shift) {
-		o.WarningField = "lunch"
-		o.Warning = "loses its planned lunch, which is then paid unless it is punched; to keep one, give its times in a column Break"
+		o.Remark(table.NoLunch, "loses its planned lunch, which is then paid unless it is punched; to keep one, give its times in a column Break")
 	}
 	if c.Shift != nil && !hasWork(c.Shift) && hasWork(day.Shift) {
-		o.WarningField = "standby"
-		o.Warning = "has only standby, and so removes the working shift of that date; to keep the shift, add it to the file"
+		o.Remark(table.OnlyStandby, "has only standby, and so removes the working shift of that date; to keep the shift, add it to the file")
 	}
 	return writes, o
 }

@@ -27,6 +27,8 @@ type RateEdit struct {
 	Remove bool `json:"remove,omitzero"`
 	// Undated is for a file that names no date. Its rate has always applied if it is the first, and must otherwise be the latest.
 	Undated bool `json:"-"`
+	// Until is the last date of a rate in a file, or zero.
+	Until attendance.Date `json:"-"`
 }
 
 // Rates changes people's rates completely or not at all.
@@ -64,10 +66,50 @@ func (r Rates) decide(d *decision) error {
 }
 
 func (list ImportedRates) decide(d *decision) error { //nolint:unparam // each entry of a batch has its own error
-	for i := range list {
-		d.entry(list[i].Employee, func() roster.Outcome { return d.editRate(list[i]) })
+	listed := make(map[[2]string]bool)
+	for _, e := range list {
+		listed[[2]string{e.Employee, e.Job}] = true
+	}
+	for _, e := range list {
+		d.entry(e.Employee, func() roster.Outcome { return d.importRate(e, listed) })
 	}
 	return nil
+}
+
+// importRate stores a row of a file. Lists of staff give each person's job title, so a rate for someone's only job is her own rate.
+// Otherwise it would hide the rises in a later list without titles. listed has the employees and jobs of the batch.
+func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outcome {
+	rates := d.next.Wages[e.Employee]
+	date := cmp.Or(e.From, d.today)
+	jobs := attendance.PostingOn(d.stored.People[e.Employee].Postings, max(date, d.today)).Jobs
+	hasRate := func(job string) bool { return slices.ContainsFunc(rates, func(r wages.Rate) bool { return r.Job == job }) }
+	if slices.Equal(jobs, []string{e.Job}) && !hasRate(e.Job) && !listed[[2]string{e.Employee, ""}] {
+		e.Job = ""
+	}
+	o := d.editRate(e)
+	if o.Err != nil {
+		return o
+	}
+	edits := []RateEdit{e}
+	for _, job := range jobs {
+		other := rates.On(date, job)
+		if e.Job != "" || e.Hourly == nil || other.Hourly == nil || *other.Hourly == *e.Hourly || listed[[2]string{e.Employee, job}] || o.State == roster.Unchanged {
+			continue
+		}
+		o.Remark(table.JobRate, "would not apply to the job %s, which has the rate %s", job, other.Hourly)
+		if d.Answers.Answer(o.Findings[0]) == "job" {
+			edits = append(edits, RateEdit{Employee: e.Employee, Job: job, From: e.From, Hourly: e.Hourly})
+			o.Err = cmp.Or(o.Err, d.editRate(edits[len(edits)-1]).Err)
+		}
+	}
+	for _, begun := range edits {
+		end := RateEdit{Employee: e.Employee, Job: begun.Job, From: e.Until + 1}
+		if e.Until != 0 && d.next.Wages[e.Employee].At(&end.Rate) == nil {
+			o.Err = cmp.Or(o.Err, d.editRate(end).Err)
+			o.State = cmp.Or(o.State, roster.Changed)
+		}
+	}
+	return o
 }
 
 func (d *decision) editRate(e RateEdit) roster.Outcome {
@@ -76,7 +118,7 @@ func (d *decision) editRate(e RateEdit) roster.Outcome {
 	}
 	rates := d.next.Wages[e.Employee]
 	if e.Undated && slices.ContainsFunc(rates, func(r wages.Rate) bool { return r.Job == e.Job }) {
-		if latest := rates.On(attendance.MaxDate, e.Job); latest.PaysLike(&e.Rate) {
+		if latest := rates.On(cmp.Or(e.Until, attendance.MaxDate), e.Job); latest.PaysLike(&e.Rate) {
 			return roster.Outcome{}
 		}
 		return roster.Outcome{Err: refuse(punch.Conflict, "from", "is needed, because %s has another rate already; give the date on which the new one begins", e.Employee)}

@@ -189,8 +189,7 @@ func (d *decision) warnOfLaterVersions(list Settings) {
 			continue
 		}
 		if gone := dropped(list[n].Workplace, versions[i].Workplace); gone != "" {
-			outcomes[n].WarningField = "workplace"
-			outcomes[n].Warning = fmt.Sprintf("has %s, which the settings from %s lack; add it there too", gone, versions[i].EffectiveFrom)
+			outcomes[n].Remark("workplace", "has %s, which the settings from %s lack; add it there too", gone, versions[i].EffectiveFrom)
 		}
 	}
 }

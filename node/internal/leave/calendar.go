@@ -106,3 +106,13 @@ func (c Calendar) Days(kind string, absences []attendance.Absence) (days float64
 	}
 	return ledger.Round(days)
 }
+
+// Hours returns the hours for which the absences of one kind count.
+func (c Calendar) Hours(kind string, absences []attendance.Absence) (hours float64) {
+	for _, u := range c.uses(absences) {
+		if u.kind == kind {
+			hours += float64(u.seconds) / 3600
+		}
+	}
+	return hours
+}

@@ -4,6 +4,7 @@
 package punchfile
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -13,6 +14,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
@@ -30,6 +32,7 @@ var ErrTooMany = errors.New("the file has too many punches")
 type Roster interface {
 	People(ctx context.Context) ([]table.RosterName, error)
 	Company(ctx context.Context) (table.TimecardCompany, error)
+	TakenIDs(ctx context.Context, among []string) (badges, erased []string, err error)
 	PlannedZones(ctx context.Context, q table.PlanQuery) (table.PlanPage, error)
 }
 
@@ -41,20 +44,22 @@ type Options struct {
 	// Latest is the time after which a punch is refused as lying in the future.
 	Latest   time.Time
 	MaxLines int
-	// Refuse is called for each line that cannot be imported.
+	// Refuse is called for each line that cannot be imported, or is held back.
 	Refuse func(line int, err error)
 }
 
 // File is a file of punches that has been read.
 type File struct {
-	Config terminal.Config // with the detected format and columns
-	Report *table.Report   // nil for ATTLOG
-	Header int             // the number of the header line in an ATTLOG file, or 0
+	Config   terminal.Config // with the detected format and columns
+	Report   *table.Report   // nil for ATTLOG
+	Findings *table.Findings // those of Report, if there is one
+	Header   int             // the number of the header line in an ATTLOG file, or 0
 	// People has the errors of reading the roster, which some files can do without.
 	People *table.TimecardPeople
 
 	Punches          Spool
-	Refused          int
+	Refused          int // including those that are held back
+	Held             []held.Row
 	Kinds            map[punch.Kind]int
 	Earliest, Latest terminal.Punch
 
@@ -65,16 +70,26 @@ type File struct {
 	dropped   Spool     // the ins and outs of rows that are time off or left out
 	from, to  time.Time // span both Punches and dropped
 	lastStart time.Time // the time of the latest in, or of the earliest punch if there is none
+
+	isLog     bool // see terminal.Reader.IsLog
+	isChecked bool // all doubts of the whole file have been found
+	leftOut   map[int]bool
+	// waiting has the days with a row that is held back, and blocked also those with a refused one. Both give such a row's line.
+	waiting, blocked map[dayKey]int
+	skipped          map[dayKey]bool
+	unplaced         int                   // a refused line whose person or date is unknown
+	derived          map[punch.ID]punch.ID // the ids that a comparison has replaced, by their replacements
 }
 
 // Read reads a whole file, because an import must have checked the last row before it sends the first. The caller closes the
 // result, also after an error.
 func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Options) (*File, error) {
-	f := &File{opts: opts, content: content}
+	f := &File{opts: opts, content: content, Findings: new(table.Findings)}
 	f.People = &table.TimecardPeople{
 		Load:        func() ([]table.RosterName, error) { return roster.People(ctx) },
 		LoadCompany: func() (table.TimecardCompany, error) { return roster.Company(ctx) },
 		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return roster.PlannedZones(ctx, q) },
+		LoadTaken:   func(ids []string) (badges, erased []string, err error) { return roster.TakenIDs(ctx, ids) },
 		Dropped:     f.drop,
 		Totals:      f.deferTotals,
 		Undoing:     opts.Mode == undo.Undo,
@@ -85,21 +100,35 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 		return f, err
 	}
 	f.Config = lines.Config()
+	f.isLog = lines.IsLog()
 	f.Report = lines.Report()
+	if f.Report != nil {
+		f.Findings = &f.Report.Findings
+	}
 	if err := f.parse(ctx, lines); err != nil {
 		return f, err
 	}
 	f.Header = lines.SkippedHeader()
-	if opts.Mode != undo.Undo {
-		if err := f.warnOfRows(); err != nil {
-			return f, err
-		}
-	}
-
 	hash := sha256.New()
 	_, err = io.Copy(hash, f.reread())
 	f.digest = hash.Sum(nil)
 	return f, err
+}
+
+func (f *File) deferTotals(totals *table.Totals) {
+	totals.Defer = true
+	f.totals = totals
+}
+
+// reset forgets the punches, without closing their spools.
+func (f *File) reset() {
+	f.Punches = Spool{}
+	f.dropped = Spool{}
+	f.Kinds = make(map[punch.Kind]int)
+	f.Earliest = terminal.Punch{}
+	f.Latest = terminal.Punch{}
+	f.from = time.Time{}
+	f.to = time.Time{}
 }
 
 // Close removes the file's temporary data.
@@ -111,7 +140,12 @@ func (f *File) Close() {
 func (f *File) reread() io.Reader { return io.NewSectionReader(f.content, 0, f.content.Size()) }
 
 func (f *File) parse(ctx context.Context, lines *terminal.Reader) error {
-	f.Kinds = make(map[punch.Kind]int)
+	f.reset()
+	f.leftOut = make(map[int]bool)
+	f.waiting = make(map[dayKey]int)
+	f.blocked = make(map[dayKey]int)
+	f.skipped = make(map[dayKey]bool)
+	f.derived = make(map[punch.ID]punch.ID)
 	for f.Lines() <= f.opts.MaxLines {
 		if err := errors.Join(ctx.Err(), f.Punches.Err()); err != nil {
 			return err
@@ -120,26 +154,23 @@ func (f *File) parse(ctx context.Context, lines *terminal.Reader) error {
 		refusal, bad := errors.AsType[*terminal.Refusal](err)
 		switch {
 		case bad && errors.Is(err, terminal.ErrRepeated):
-			f.refuse(refusal.Line, &table.Error{Code: "repeated_hour", Message: refusal.Err.Error()})
+			refusal.Err = &table.Error{Code: "repeated_hour", Message: refusal.Err.Error()}
+			f.refuse(refusal)
 		case bad:
-			f.refuse(refusal.Line, refusal.Err)
+			f.refuse(refusal)
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
 			return err
 		case p.At.After(f.opts.Latest):
 			at := p.At.Format(time.RFC3339)
-			f.refuse(p.Line, &table.Error{Code: Future, Value: at, Message: at + " is in the future"})
+			var cause error = &table.Error{Code: Future, Value: at, Message: at + " is in the future"}
+			f.leaveOut(p.Line, f.dayOf(&p), cmp.Or(f.Findings.Marked[p.Line], cause), 0)
 		default:
 			f.add(&p)
 		}
 	}
 	return ErrTooMany
-}
-
-func (f *File) refuse(line int, err error) {
-	f.Refused++
-	f.opts.Refuse(line, err)
 }
 
 func (f *File) add(p *terminal.Punch) {

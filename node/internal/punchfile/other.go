@@ -25,7 +25,7 @@ func SameState(a, b []string) bool { return slices.Index(a, "state") == slices.I
 
 // otherReading reads the file again if it is ATTLOG. The caller closes the result even after an error.
 func (f *File) otherReading(ctx context.Context) (*otherReading, error) {
-	o := &otherReading{Config: f.Config, opts: f.opts, digest: f.digest, chosen: f}
+	o := &otherReading{Config: f.Config, Findings: new(table.Findings), opts: f.opts, digest: f.digest, chosen: f}
 	o.opts.Refuse = func(int, error) {}
 	o.Config.Columns = terminal.DefaultColumns
 	o.Config.NoState = ""

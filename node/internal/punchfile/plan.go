@@ -93,7 +93,7 @@ type Plan struct {
 // also after an error.
 func (f *File) Compare(ctx context.Context, source Source, found func(undo.Comparison)) (*Plan, error) {
 	p := &Plan{file: f, source: source}
-	if f.IsEmpty() {
+	if f.IsEmpty() || source == nil {
 		return p, nil
 	}
 	if f.opts.Mode == undo.Undo {
@@ -178,19 +178,9 @@ func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison
 				p.add(Undirected, old)
 			}
 		}
-		compared, err := p.voids.Compare(c.punches, c.dropped, stored, p.file.opts.Mode)
-		if err != nil {
+		if err := p.compareShifts(c, stored, found); err != nil {
 			return err
 		}
-		p.file.Punches.setIDs(c.punches)
-		p.Overlaps += len(compared.Overlaps)
-		p.Unlabelled += compared.Unlabelled
-		p.repeats = p.repeats || len(compared.Overlaps) > 0
-		for _, stale := range compared.Stale {
-			p.add(Supersede, stale)
-		}
-		p.noteUntouched(compared.Untouched, slices.Concat(c.punches, c.dropped)[0].At.Location())
-		found(compared)
 	}
 	for _, each := range c.punches {
 		if !recorded[each.ID].Same(&each) {
@@ -208,11 +198,43 @@ func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison
 	return nil
 }
 
-// Stops reports whether nothing may be sent, because the file overlaps earlier shifts that it was not told to replace.
-func (p *Plan) Stops() bool { return p.file.opts.Mode == undo.Add && p.Overlaps > 0 }
+func (p *Plan) compareShifts(c card, stored []undo.Stored, found func(undo.Comparison)) error {
+	f := p.file
+	derived := slices.Clone(c.punches)
+	compared, err := p.voids.Compare(c.punches, c.dropped, stored, f.opts.Mode)
+	if err != nil {
+		return err
+	}
+	f.Punches.setIDs(c.punches)
+	for i := range derived {
+		if c.punches[i].ID != derived[i].ID {
+			f.derived[c.punches[i].ID] = derived[i].ID
+		}
+	}
+	if !f.isChecked {
+		f.checkEarlier(c, &compared)
+	}
+	if f.addsBeside() {
+		compared.Overlaps = slices.DeleteFunc(compared.Overlaps, func(o undo.Overlap) bool { return o.Beside })
+		compared.StaleBeside = nil
+	}
+	f.checkVoids(compared.Overlaps)
+	p.Overlaps += len(compared.Overlaps)
+	p.Unlabelled += compared.Unlabelled
+	p.repeats = p.repeats || len(compared.Overlaps) > 0
+	for _, stale := range slices.Concat(compared.Stale, compared.StaleBeside) {
+		p.add(Supersede, stale)
+	}
+	p.noteUntouched(compared.Untouched, slices.Concat(c.punches, c.dropped)[0].At.Location())
+	found(compared)
+	return nil
+}
 
-// Sends reports whether the file's punches are to be sent.
-func (p *Plan) Sends() bool { return !p.Stops() && p.file.opts.Mode != undo.Undo }
+// IsUndo reports whether the plan takes an import back, and so sends no punches.
+func (p *Plan) IsUndo() bool { return p.file.opts.Mode == undo.Undo }
+
+// IsCompared reports whether the plan knows the earlier imports. Otherwise it only sends the file's punches.
+func (p *Plan) IsCompared() bool { return p.source != nil }
 
 // Steps yields the steps that have one of some actions, or all steps if no action is given. Each iteration makes corrections
 // with new ids.
@@ -241,7 +263,7 @@ func (p *Plan) step(action Action, about terminal.Punch) Step {
 	return s
 }
 
-// Digest differs between two plans of a file if they would store different things, or if one stops and the other does not.
+// Digest differs between two plans of a file if they would store different things.
 func (p *Plan) Digest() string {
 	hash := sha256.New()
 	fmt.Fprintln(hash, p.file.ID(), p.Overlaps)
@@ -361,6 +383,3 @@ func (p *Plan) endedRecords(yield func(undo.Record) bool) {
 		}
 	}
 }
-
-// Uncompared returns the plan of an import that only sends the file's punches.
-func (f *File) Uncompared() *Plan { return &Plan{file: f} }

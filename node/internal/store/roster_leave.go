@@ -130,7 +130,7 @@ func (db *DB) leaveAccounts(ctx context.Context, v *companyView, reads []leaveRe
 }
 
 // LeaveDays returns the working days that each stretch covers.
-func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (days []float64, err error) {
+func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stretch) (counts []ledger.Count, err error) {
 	spans := make([]fold.Span, len(list))
 	for i, s := range list {
 		spans[i] = fold.Span{Employee: s.Employee, From: s.Absences[0].Date, To: s.Absences[len(s.Absences)-1].Date}
@@ -147,9 +147,11 @@ func (db *DB) LeaveDays(ctx context.Context, company string, list []ledger.Stret
 	}
 	rules, err := attendance.NewRules(*set)
 	for i := 0; err == nil && i < len(list); i++ {
-		days = append(days, leave.NewCalendar(rows[i].Timeline, rules).Days(list[i].Absences[0].Kind, list[i].Absences))
+		calendar := leave.NewCalendar(rows[i].Timeline, rules)
+		absences := list[i].Absences
+		counts = append(counts, ledger.Count{Days: calendar.Days(absences[0].Kind, absences), Hours: calendar.Hours(absences[0].Kind, absences)})
 	}
-	return days, err
+	return counts, err
 }
 
 // LeavePolicy returns the company's allowances.

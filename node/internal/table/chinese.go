@@ -8,53 +8,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/unicode/norm"
 )
 
-// gb18030 includes GBK and GB2312, in which Excel saves CSV files on Chinese Windows.
-const gb18030 = "GB18030"
-
 func isHan(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Han, r) }
-
-// HasChineseHeader reports whether the start of a file, in UTF-8 or GB18030, has one of the schema's Chinese headers.
-func (s Schema) HasChineseHeader(head string) bool {
-	return s.namedInChinese(head) || s.isGB18030(head)
-}
-
-func (s Schema) namedInChinese(text string) bool {
-	var words []string
-	for _, c := range s.Columns {
-		words = slices.Concat(words, c.Words, c.Fallback)
-	}
-	isHeader := OneOf(words...)
-	endsCell := func(r rune) bool { return isLineEnd(r) || strings.ContainsRune(Separators, r) }
-	for cell := range strings.FieldsFuncSeq(text, endsCell) {
-		if strings.ContainsFunc(cell, isHan) && isHeader(cell) {
-			return true
-		}
-	}
-	return false
-}
-
-// isGB18030 reports whether a file has one of the schema's Chinese headers when it is read as GB18030. Nothing less is
-// evidence, because most text in other legacy encodings decodes as GB18030 too, into meaningless characters.
-func (s Schema) isGB18030(data string) bool {
-	if utf8.ValidString(data) || otherFormat(data) != nil {
-		return false
-	}
-	head, err := simplifiedchinese.GB18030.NewDecoder().String(data[:min(len(data), MaxRowBytes)])
-	return err == nil && s.namedInChinese(head)
-}
-
-// decodeTable is like decode, but also recognises GB18030.
-func decodeTable(data string, schema Schema, maxBytes int64) (text, encoding string, err error) {
-	if !schema.isGB18030(data) {
-		return decode(data, maxBytes)
-	}
-	text, err = readAll(simplifiedchinese.GB18030.NewDecoder().Reader(strings.NewReader(data)), textLimit(data, maxBytes))
-	return strings.TrimPrefix(text, "\uFEFF"), gb18030, err
-}
 
 var (
 	chineseWeekday = regexp.MustCompile(`\(?(?:星期|周)([日一二三四五六天])\)?`)

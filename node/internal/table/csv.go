@@ -29,9 +29,10 @@ type scanner struct {
 }
 
 type record struct {
-	line   int
-	fields []string
-	err    *Error
+	line    int
+	fields  []string
+	err     *Error
+	unnamed bool // it has been given the name above it
 }
 
 func filled(s string) bool { return s != "" }

@@ -1,8 +1,10 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // dateEvidence determines the date order by elimination: 24/12/2026 rules out month-first for the file's other dates.
@@ -12,6 +14,10 @@ type dateEvidence struct {
 	given    DateOrder
 	ruledOut map[byte][len(orders)]bool
 	serials  serialDates
+
+	usual       DateOrder           // applies where the file settles nothing
+	first, last [len(orders)]string // the range of the file's dates in each order
+	doubt       []Finding           // about the last date that could not be settled
 }
 
 // possible returns the readings of a date that the options allow.
@@ -33,6 +39,8 @@ func (e *dateEvidence) observe(m moment) (doubtful bool) {
 		out := e.ruledOut[m.separator]
 		for i, date := range readings {
 			out[i] = out[i] || date == ""
+			e.first[i] = min(cmp.Or(e.first[i], date), date)
+			e.last[i] = max(e.last[i], date)
 		}
 		e.ruledOut[m.separator] = out
 	}
@@ -63,24 +71,43 @@ func (e *dateEvidence) resolve(m moment, text string) (string, *Error) {
 	case len(dates) == 0:
 		return "", errorf(BadDate, "the date %q does not exist", clip(text))
 	}
-	var choices []string
+	left := readings
 	for i, out := range e.ruledOut[m.separator] {
-		if readings[i] != "" {
-			choices = append(choices, string(orders[i]))
-		}
 		if out {
-			readings[i] = ""
+			left[i] = ""
 		}
 	}
-	why := "no other date in the file settles it"
-	switch left := distinct(readings); len(left) {
-	case 1:
-		return left[0], nil
-	case 0:
-		why = "the file has dates in different orders"
+	if dates := distinct(left); len(dates) == 1 {
+		return dates[0], nil
 	}
-	return "", errorf(AmbiguousDateOrder, "%q could be %s, and %s; add --date-order=%s",
-		clip(text), strings.Join(dates, " or "), why, strings.Join(choices, " or --date-order=")).choose("", choices)
+	if i := slices.Index(orders[:], e.usual); i >= 0 && left[i] != "" {
+		return left[i], nil
+	}
+	return e.ask(readings, text), nil
+}
+
+// ask notes the doubt about a date. Meanwhile the date is read in the order that puts the file's dates closest together.
+func (e *dateEvidence) ask(readings [len(orders)]string, text string) string {
+	doubt := Found(AmbiguousDateOrder, "%q could be %s, and the file's other dates do not settle it", clip(text), strings.Join(distinct(readings), " or "))
+	doubt.Value = clip(text)
+	span := func(i int) time.Duration {
+		first, _ := time.Parse(time.DateOnly, e.first[i]) // the zero time for an order that some date rules out
+		last, _ := time.Parse(time.DateOnly, e.last[i])
+		return last.Sub(first)
+	}
+	best := -1
+	for i, date := range readings {
+		if date == "" {
+			continue
+		}
+		order := string(orders[i])
+		doubt.Choices = append(doubt.Choices, Choice{Name: order, Parameter: "date_order", Value: order, Effect: "it is", Sample: date})
+		if best < 0 || span(i) < span(best) {
+			best = i
+		}
+	}
+	e.doubt = []Finding{doubt}
+	return readings[best]
 }
 
 // order returns the one order that is left for all separators, or "".

@@ -10,7 +10,7 @@ var weekdayNumbers = numbered("sunday sun su sonntag so domingo dom", "monday mo
 	"wednesday wed weds we mittwoch mi miercoles mie", "thursday thu thur thurs th donnerstag do jueves jue", "friday fri freitag fr viernes vie",
 	"saturday sat samstag sa sabado sab")
 
-// PartialDate is a date without a year, such as "Monday", "Mon 4", "4 Jan" or "04.01.".
+// PartialDate is a date without a year, such as "Monday", "Mon 4", "4th", "4 Jan" or "04.01.".
 type PartialDate struct {
 	Words   []string // weekdays and months, folded
 	Numbers []int    // the day, or the day and the month in either order
@@ -22,11 +22,13 @@ func ParsePartialDate(text string) (p PartialDate, ok bool) {
 	if len(text) > longest || strings.Contains(text, ":") {
 		return p, false
 	}
+	isOrdinal := false
 	for _, word := range wordsForm.FindAllString(plainPartialDate(text), -1) {
 		switch word = Fold(word); {
 		case numeric(word) && len(word) <= 2:
 			p.Numbers = append(p.Numbers, number(word))
-		case word == "th" && len(p.Numbers) > 0:
+		case slices.Contains(list("st, nd, rd, th"), word) && len(p.Numbers) > 0:
+			isOrdinal = true
 		case weekdayNumbers[word]+months[word] > 0:
 			p.Words = append(p.Words, word)
 		case fillers[word] == 0:
@@ -36,7 +38,7 @@ func ParsePartialDate(text string) (p PartialDate, ok bool) {
 	switch {
 	case len(p.Numbers) == 0:
 		return p, len(p.Words) == 1 && weekdayNumbers[p.Words[0]] > 0
-	case len(p.Words) == 0:
+	case len(p.Words) == 0 && !isOrdinal:
 		return p, len(p.Numbers) == 2 && (strings.Contains(text, "/") || strings.HasSuffix(text, "."))
 	}
 	return p, len(p.Numbers) <= 2

@@ -12,17 +12,15 @@ type Code string
 
 // Refusals of a whole file.
 const (
-	TooLarge           Code = "too_large"
-	UnsupportedFormat  Code = "unsupported_format"
-	DamagedFile        Code = "damaged_file"
-	BadOption          Code = "bad_option"
-	NoHeader           Code = "no_header"
-	MissingColumn      Code = "missing_column"
-	AmbiguousColumn    Code = "ambiguous_column"
-	UnusedColumn       Code = "unused_column"
-	UnknownSheet       Code = "unknown_sheet"
-	AmbiguousSheet     Code = "ambiguous_sheet"
-	AmbiguousDateOrder Code = "ambiguous_date_order"
+	TooLarge          Code = "too_large"
+	UnsupportedFormat Code = "unsupported_format"
+	DamagedFile       Code = "damaged_file"
+	BadOption         Code = "bad_option"
+	NoHeader          Code = "no_header"
+	MissingColumn     Code = "missing_column"
+	AmbiguousColumn   Code = "ambiguous_column"
+	UnknownSheet      Code = "unknown_sheet"
+	AmbiguousSheet    Code = "ambiguous_sheet"
 )
 
 // Refusals of one row.
@@ -51,7 +49,8 @@ type Error struct {
 	Message    string   `json:"message"`
 	Candidates []string `json:"candidates,omitempty"` // the headers, sheets or date orders to choose from
 
-	Questions []Question `json:"questions,omitempty"` // see Sort
+	// Held says that the row is not wrong, but waits for the answer to the doubt with this code.
+	Held bool `json:"held,omitzero"`
 
 	inRow bool // imports add the line number to a row's error themselves
 }

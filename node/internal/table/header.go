@@ -26,7 +26,6 @@ type header struct {
 	reshaped   bool    // err comes from a Reshaper that has recognised the table
 
 	lower []string // the second line of headings, if the cells are joined from two
-	upper *header  // the first of those lines, if that passes for a header alone
 }
 
 // found reports whether the line has all required columns, even if some of them twice.
@@ -125,7 +124,6 @@ func findHeader(ctx context.Context, text scanner, separators string, schema Sch
 		}
 	} else if joined := readTwoLines(h.start, schema, opts.Map, ignored); joined.refines(h, schema) && (joined.err == nil || h.err != nil) {
 		joined.skipped = h.skipped
-		joined.upper = h
 		return joined
 	}
 	if h.line == 0 {

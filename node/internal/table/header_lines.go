@@ -95,12 +95,6 @@ func (h *header) refines(upper *header, schema Schema) bool {
 	return false
 }
 
-// wasPassedOver reports whether only the lower line shows that a column is unused. Earlier releases have read the upper line alone and
-// imported such a file, so it must not stop now.
-func (h *header) wasPassedOver(index int) bool {
-	return h.upper != nil && (h.upper.taken(index) || h.upper.cell(index) == "")
-}
-
 // mentions reports whether a header contains one of some parts of words.
 func mentions(header string, parts []string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(Fold(header), Fold(part)) })

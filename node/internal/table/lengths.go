@@ -28,6 +28,9 @@ var (
 	decimalLength = regexp.MustCompile(`^(\d{0,6})(?:[.,](\d+))? ?\pL*$`)
 )
 
+// TotalColumn lets the user name the column with the hours of each row.
+var TotalColumn = Column{Name: "total", MappedOnly: true}
+
 // Lengths are the columns in which a file states the hours of a row.
 type Lengths struct {
 	columns  []Witness // any of which may be the total
@@ -42,8 +45,11 @@ func (r *Reader) Lengths() Lengths {
 	l := Lengths{columns: r.Witnesses(isPaidTotal)}
 	l.Paid = l.columns != nil
 	l.overtime = r.Witnesses(namesOvertime)
-	if !l.Paid {
-		l.columns = r.Witnesses(isTotal)
+	if others := r.Witnesses(isTotal); !l.Paid {
+		l.columns = others
+	}
+	if i, mapped := r.index[TotalColumn.Name]; mapped {
+		l.columns = []Witness{{r.Header(TotalColumn.Name), r.columns[i].index}}
 	}
 	if regular := r.Witnesses(isRegularPart); l.columns == nil && len(regular) == 1 {
 		l.parts = slices.Concat(regular, r.Witnesses(isOvertimePart))
@@ -51,10 +57,72 @@ func (r *Reader) Lengths() Lengths {
 	return l
 }
 
-// Differs reports whether a row states other hours than the given ones, and quotes what it states.
-func (l *Lengths) Differs(row *Row, hours time.Duration) (stated string, differs bool) {
-	s := l.statedIn(row)
-	return s.text, s.excludes(hours)
+// Differs returns the hours that a row states, and quotes them, if they are none of the given ones. The quotation is otherwise empty.
+func (l *Lengths) Differs(row *Row, hours ...time.Duration) (stated time.Duration, quoted string) {
+	if s := l.statedIn(row); s.excludes(hours...) {
+		return s.nearest(hours[0]), s.text
+	}
+	return 0, ""
+}
+
+// IsEmpty reports whether the file states no lengths.
+func (l *Lengths) IsEmpty() bool { return len(l.columns)+len(l.parts) == 0 }
+
+// Measured is a row with the time from its start to its end.
+type Measured struct {
+	Row    Row
+	Length time.Duration
+}
+
+// Sample has the first rows of a file that have a length.
+type Sample []Measured
+
+// Add adds a row, unless the sample is full.
+func (s *Sample) Add(row *Row, length time.Duration) {
+	if length > 0 && !s.IsFull() {
+		*s = append(*s, Measured{*row, length})
+	}
+}
+
+// IsFull reports whether the sample takes no more rows.
+func (s Sample) IsFull() bool { return len(s) == judgedCells }
+
+// count returns in how many rows a column can be read as between two multiples of the row's length.
+func (s Sample) count(w Witness, least, most float64) (rows int) {
+	for i := range s {
+		if slices.ContainsFunc(readLength(w.In(&s[i].Row)), func(l length) bool {
+			share := float64(l.value) / float64(s[i].Length)
+			return least <= share && share <= most
+		}) {
+			rows++
+		}
+	}
+	return rows
+}
+
+// Choose lets a sample of rows decide among the columns. A column such as Total may have wages instead, and one that includes the
+// breaks would hide a net total that differs. Without any, the total is the unknown column that agrees with most rows, if there is one.
+func (l *Lengths) Choose(r *Reader, sample Sample) {
+	const whole, shortestNet = 1.01, 0.8
+	isMoney := func(w Witness) bool {
+		hasHours := slices.ContainsFunc(sample, func(m Measured) bool {
+			readings := readLength(w.In(&m.Row))
+			return readings != nil && readings[0].value > 0 && readings[0].value <= 24*time.Hour
+		})
+		return len(sample) > 1 && !hasHours && sample.count(w, shortestNet, whole) == 0
+	}
+	l.columns = slices.DeleteFunc(l.columns, isMoney)
+	agrees := func(w Witness) bool { return 2*sample.count(w, shortestNet, whole) > len(sample) }
+	if l.IsEmpty() {
+		l.columns = slices.DeleteFunc(r.Unused(), func(w Witness) bool { return !agrees(w) || mentions(w.Header, notPunched) || r.repeatsColumn(w.index) })
+	}
+	isGross := func(w Witness) bool { return sample.count(w, 2-whole, whole) == len(sample) }
+	for _, w := range l.columns {
+		r.compared[w.index] = true
+	}
+	if net := slices.DeleteFunc(slices.Clone(l.columns), isGross); slices.ContainsFunc(net, agrees) {
+		l.columns = net
+	}
 }
 
 // statement is what a row says about its hours.
@@ -143,4 +211,15 @@ func readLength(text string) (readings []length) {
 		readings = append(readings, length{time.Duration(n) * time.Minute, rounding}, length{time.Duration(n) * time.Second, rounding})
 	}
 	return readings
+}
+
+// nearest returns the reading that is nearest to an amount. It passes over the rare reading of "7.50" as 7:50, which has no tolerance.
+func (s statement) nearest(amount time.Duration) time.Duration {
+	best := s.readings[0].value
+	for _, l := range s.readings {
+		if l.tolerance > 0 && (amount-l.value).Abs() < (amount-best).Abs() {
+			best = l.value
+		}
+	}
+	return best.Round(time.Minute)
 }

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // Reports are written for readers, who understand a name that stands once above its rows, and a day's punches in one cell. This file
@@ -13,10 +14,12 @@ import (
 // shape is what a file does that plain rows do not. The zero value changes nothing.
 type shape struct {
 	person []int // the columns that say whose a row is
+	clocks []int // those of dated that hold times, or all of them if none does
 	dated  []int // the columns with a row's dates and times, apart from those of breaks
 	// repeats says that a row without a name belongs to the person above.
-	repeats bool
-	several int // the position of the column with several punches in a cell, or 0
+	repeats  bool
+	doubtful bool // such a row may also be nobody's
+	several  int  // the position of the column with several punches in a cell, or 0
 }
 
 // plainRows yields the plain records below a header. A copy saves its position.
@@ -50,14 +53,16 @@ func isSum(fields []string) bool {
 	})
 }
 
-// nobodysWords matches what scheduling programs write into the row of a shift that nobody has taken, after Fold. The word "open"
-// alone is not among them, because it is also the status of a timecard that has not been approved.
-var nobodysWords = regexp.MustCompile(`openshift|unassigned|unfilled|vacant|offeneschicht|unbesetzt|nichtzugewiesen|` +
-	`turnoabierto|turnolibre|sinasignar|未分配|待分配|空班|开放班次`)
+// unnamedDoubt is about a row that may be a shift which nobody has taken.
+var unnamedDoubt = Finding{Code: Unnamed, Message: "the row names nobody, and may belong to the person above it or to no one", Choices: []Choice{
+	{Name: "repeat_names", Parameter: "repeat_names", Value: "1", Effect: "each belongs to the person above it"},
+}}
 
-// isNobodys reports whether a cell of a record says that its shift belongs to nobody.
-func isNobodys(fields []string) bool {
-	return slices.ContainsFunc(fields, func(cell string) bool { return nobodysWords.MatchString(Fold(cell)) })
+// hasRemark reports whether a record has words, which may say that its shift is open.
+func hasRemark(fields []string) bool {
+	return slices.ContainsFunc(fields, func(cell string) bool {
+		return isLabel(cell) && !strings.ContainsFunc(cell, unicode.IsDigit) && weekdayNumbers[Fold(cell)] == 0
+	})
 }
 
 // isTitle reports whether a record has only words, as the title of a group of rows has.
@@ -110,6 +115,7 @@ func (p *plainRows) name(rec *record) (isRow bool) {
 		p.above = nil
 	case p.above != nil && anyFilled(rec.fields, p.shape.dated):
 		p.hasRows = true
+		rec.unnamed = anyFilled(rec.fields, p.shape.clocks)
 		for _, i := range p.shape.person {
 			if i < len(rec.fields) {
 				rec.fields[i] = fieldAt(p.above, i)
@@ -150,7 +156,7 @@ func (p *plainRows) split(rec record) (list []record) {
 		return []record{rec}
 	}
 	for _, clock := range clocks {
-		one := record{line: rec.line, fields: slices.Clone(rec.fields)}
+		one := record{line: rec.line, fields: slices.Clone(rec.fields), unnamed: rec.unnamed}
 		one.fields[index] = clock
 		list = append(list, one)
 	}
@@ -158,8 +164,8 @@ func (p *plainRows) split(rec record) (list []record) {
 }
 
 // findShape looks at all records. A name is repeated unasked only if no row has both a name and a date, because in any other file
-// a row without a name may be a shift that nobody has taken. Nor is it repeated unasked if such a row calls itself
-// an open shift, or if several names stand above the first row and none below it, which says nothing about whose the rows are.
+// a row without a name may be a shift that nobody has taken. Nor is it repeated unasked if such a row has a
+// remark, or if several names stand above the first row and none below it, which says nothing about whose the rows are.
 func (r *Reader) findShape(ctx context.Context, schema Schema) error {
 	var found shape
 	listing := 0
@@ -169,6 +175,9 @@ func (r *Reader) findShape(ctx context.Context, schema Schema) error {
 			found.person = append(found.person, c.index)
 		case c.Type.dated() && !strings.HasPrefix(c.Name, "break"):
 			found.dated = append(found.dated, c.index)
+			if c.Type == Time || !(r.Has("in") || r.Has("time")) {
+				found.clocks = append(found.clocks, c.index)
+			}
 		}
 		if c.Several && !r.Has("kind") && !r.Has("out") {
 			listing = c.index + 1
@@ -202,15 +211,15 @@ func (r *Reader) findShape(ctx context.Context, schema Schema) error {
 			namesBesideDates = !isSum(rec.fields) && r.checkIsData(rec) == nil
 		case namesAbove > 0 && !isSum(rec.fields):
 			unnamed++
-			hasOpenShift = hasOpenShift || (isNobodys(rec.fields) && !isTitle(rec.fields))
+			hasOpenShift = hasOpenShift || (hasRemark(rec.fields) && !isTitle(rec.fields))
 		}
 		return nil
 	})
 	isList := namesAbove > 1 && namesBelow == 0
 	ambiguous := namesBesideDates || hasOpenShift || isList
-	found.repeats = unnamed > 0 && (r.opts.RepeatNames || !ambiguous)
-	if !found.repeats {
-		r.report.Unnamed = unnamed
+	found.repeats = unnamed > 0
+	if found.repeats && ambiguous {
+		found.doubtful = r.settle("repeat_names", map[bool]string{true: "1"}[r.opts.RepeatNames]) == ""
 	}
 	r.shape = found
 	return err

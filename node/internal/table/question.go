@@ -16,11 +16,7 @@ type Question struct {
 	Header   string    `json:"header"` // or a position such as "#3", if the header does not identify the column
 	Values   []Value   `json:"values"` // the most frequent first
 	Meanings []Meaning `json:"meanings"`
-	Required bool      `json:"required,omitzero"` // the import stops until the open values are explained
-
-	what     string
-	harmless bool // no answer could change pay
-	warned   bool // the report has the question among its warnings
+	Required bool      `json:"required,omitzero"` // the rows with open values are held back
 }
 
 // Value is one of the different values in a column.
@@ -160,20 +156,8 @@ func abridged(items []string) string {
 	return strings.Join(items, ", ")
 }
 
-// text returns the question for a terminal, with the options that answer it.
-func (q *Question) text() string {
-	values, options := q.listValues()
-	switch {
-	case options == nil, q.harmless, q.warned:
-		return fmt.Sprintf("in the column %q, %s", q.Header, values)
-	case q.Required:
-		return q.advice()
-	}
-	return "warning: " + q.advice()
-}
-
-// listValues describes the values, and returns an option for each that is open.
-func (q *Question) listValues() (described string, options []string) {
+// describe lists the values with their meanings.
+func (q *Question) describe() string {
 	var values []string
 	for _, v := range q.Values {
 		text := fmt.Sprintf("%q (%d)", v.Value, v.Rows)
@@ -182,49 +166,23 @@ func (q *Question) listValues() (described string, options []string) {
 			text += " is remembered as " + v.Meaning
 		case v.Meaning != "":
 			text += " means " + v.Meaning
-		case len(options) < shownValues:
-			options = append(options, shellOption("--means", q.Header+":"+v.Value+"="+cmp.Or(v.Suggestion, "MEANING")))
 		}
 		values = append(values, text)
 	}
-	return abridged(values), options
+	return abridged(values)
 }
 
-// advice says how to answer. One answer makes the import ask about the column's other values, so the advice covers those too.
-func (q *Question) advice() string {
-	values, options := q.listValues()
-	var meanings []string
+// advice asks the question on a terminal, with an option for each open value.
+func (q *Question) advice(what string) string {
+	var options, meanings []string
+	for _, v := range q.Values {
+		if v.Meaning == "" && len(options) < shownValues {
+			options = append(options, shellOption("--means", q.Header+":"+v.Value+"="+cmp.Or(v.Suggestion, "MEANING")))
+		}
+	}
 	for _, m := range q.Meanings {
 		meanings = append(meanings, m.Name)
 	}
-	text := fmt.Sprintf("the column %q may say %s: %s; ", q.Header, q.what, values)
-	others := shellOption("--means", q.Header+":"+otherValues+"="+Ignore)
-	if !q.Required {
-		telling := slices.DeleteFunc(slices.Clone(options), func(option string) bool { return strings.HasSuffix(option, "=MEANING'") })
-		if len(telling) == 0 {
-			telling = options[:1]
-		}
-		if len(telling) < len(options) {
-			telling = append(telling, others)
-		}
-		return fmt.Sprintf("%sif it does, add options such as %s (the meanings are %s)", text, strings.Join(telling, " "), abridged(meanings))
-	}
-	return fmt.Sprintf("%sanswer with %s (the meanings are %s), or leave the column out with %s",
-		text, strings.Join(options, " "), abridged(meanings), shellOption("--ignore", q.Header))
-}
-
-// unanswered returns an error with all questions if any of them is required. Its code and candidate are those of
-// CheckUnused, so that a client that knows nothing of questions can still offer to leave the column out.
-func (r *Reader) unanswered() error {
-	var texts, headers []string
-	for _, q := range r.report.Questions {
-		if q.Required {
-			texts = append(texts, q.text())
-			headers = append(headers, q.Header)
-		}
-	}
-	if texts == nil {
-		return nil
-	}
-	return &Error{Code: UnusedColumn, Line: r.header.line, Message: strings.Join(texts, "; also, "), Candidates: headers[:1], Questions: r.report.Questions}
+	return fmt.Sprintf("the column %q may say %s: %s; answer with %s (the meanings are %s)",
+		q.Header, what, q.describe(), strings.Join(options, " "), abridged(meanings))
 }

@@ -27,6 +27,12 @@ type Reader struct {
 	shape   shape
 	cursor  plainRows
 	sorting *sorting
+
+	isLegacy bool      // the text is not UTF-8
+	ofFile   []Finding // the doubts about every row
+	unused   []unusedColumn
+	compared map[int]bool // the columns that are witnesses
+	hidden   map[int]bool // the rows that a workbook hides
 }
 
 // Open reads and examines a whole file. An *Error is a fault of the file or the options; other errors are from reading.
@@ -36,7 +42,10 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	}
 	opts.MaxBytes = cmp.Or(opts.MaxBytes, MaxBytes)
 	opts.MaxRows = cmp.Or(opts.MaxRows, MaxRows)
-	r := &Reader{opts: opts, dates: dateEvidence{given: opts.DateOrder, ruledOut: make(map[byte][len(orders)]bool)}}
+	r := &Reader{opts: opts, compared: make(map[int]bool), dates: dateEvidence{given: opts.DateOrder, ruledOut: make(map[byte][len(orders)]bool)}}
+	if err := r.report.Give(opts.Answers); err != nil {
+		return nil, err
+	}
 	err := r.open(ctx, file, schema)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
@@ -47,6 +56,7 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	if err := r.header.checkIgnored(opts.Ignore); err != nil {
 		return nil, err
 	}
+	r.leaveOutRemembered()
 	r.header.dropTimestamps(schema)
 	r.bindColumns(schema)
 	r.skipSecondLine()
@@ -64,7 +74,7 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 func (r *Reader) open(ctx context.Context, file io.Reader, schema Schema) error {
 	if schema.Reshape == nil { // a Reshaper needs all lines at once
 		if text, ok := streamOf(ctx, file, r.opts.MaxBytes); ok {
-			return r.openText(ctx, text, "UTF-8", schema)
+			return r.openText(ctx, text, schema)
 		}
 	}
 	data, err := readAll(file, r.opts.MaxBytes)
@@ -75,19 +85,50 @@ func (r *Reader) open(ctx context.Context, file io.Reader, schema Schema) error 
 	if strings.HasPrefix(data, zipMagic) {
 		return r.openWorkbook(ctx, data, schema, r.opts)
 	}
-	text, encoding, err := decodeTable(data, schema, r.opts.MaxBytes)
-	if err != nil {
+	if err := otherFormat(data); err != nil {
 		return err
 	}
-	return r.openText(ctx, scanner{rest: text}, encoding, schema)
+	if !isUTF8(data) || strings.HasPrefix(data, "\uFEFF") {
+		text, err := r.decode(data, "")
+		if err != nil {
+			return err
+		}
+		r.isLegacy = text == data // it has no byte order mark
+		data = text
+	}
+	return r.openText(ctx, scanner{rest: data}, schema)
 }
 
-func (r *Reader) openText(ctx context.Context, text scanner, encoding string, schema Schema) error {
+func (r *Reader) openText(ctx context.Context, text scanner, schema Schema) error {
 	if r.opts.Sheet != "" {
 		return errorf(BadOption, "--sheet is for workbooks, and this is a text file")
 	}
-	r.header = findHeader(ctx, text, Separators, schema, r.opts)
-	r.report = Report{Format: formatCSV, Encoding: encoding, Separator: string(r.header.body.separator)}
+	r.report.Format = formatCSV
+	r.report.Encoding = "UTF-8"
+	err := r.findHeader(ctx, text, Separators, schema)
+	if err == nil {
+		r.report.Separator = string(r.header.body.separator)
+	}
+	return err
+}
+
+// findHeader first looks for the header without any options, because what it finds in that way identifies the file's layout, for
+// which the company may remember some.
+func (r *Reader) findHeader(ctx context.Context, text scanner, separators string, schema Schema) error {
+	r.header = findHeader(ctx, text, separators, schema, Options{MaxRows: r.opts.MaxRows})
+	line := r.header.line
+	if r.header.err != nil {
+		line = r.header.err.Line
+	}
+	r.report.layout = layoutOf(schema.Name, text, line, r.opts.Remembered)
+	r.opts.Map = r.withRememberedColumns(schema)
+	find := func(text scanner) *header { return findHeader(ctx, text, separators, schema, r.opts) }
+	if r.isLegacy {
+		return r.openLegacy(text.rest, find)
+	}
+	if len(r.opts.Map)+len(r.opts.Ignore) > 0 {
+		r.header = find(text)
+	}
 	return nil
 }
 
@@ -95,6 +136,7 @@ func (r *Reader) bindColumns(schema Schema) {
 	h := r.header
 	names := schema.names()
 	r.report.HeaderLine = h.line
+	r.report.Fields = names
 	r.report.Columns = h.matches
 	r.report.Skipped = h.skipped
 	r.index = make(map[string]int)
@@ -155,15 +197,15 @@ func (r *Reader) survey(ctx context.Context, maxRows int) error {
 		r.report.Ignored = append(r.report.Ignored, position(i))
 	}
 	r.report.serials = r.dates.serials.note()
-	if r.report.DateOrder = r.dates.order(); err != nil || !doubtful || r.report.DateOrder != "" {
-		return err
+	r.report.DateOrder = r.dates.order()
+	if doubtful && r.report.DateOrder == "" {
+		r.dates.usual = cmp.Or(r.opts.UsualOrder, DateOrder(r.settle("date_order", "")))
+		r.report.DateOrder = r.dates.usual
 	}
-	return r.each(ctx, func(rec record) error {
-		if _, err := r.values(rec); err != nil && err.Code == AmbiguousDateOrder {
-			return err.at(rec.line)
-		}
-		return nil
-	})
+	if r.opts.DateOrder != "" {
+		r.settle("date_order", string(r.opts.DateOrder))
+	}
+	return err
 }
 
 func (r *Reader) findUnnamed(rec record, unnamed map[int]bool) {
@@ -248,7 +290,7 @@ func (r *Reader) values(rec record) ([]string, *Error) {
 // Next returns the next row with content. Its only error is io.EOF, unless a Streamed file becomes unreadable.
 func (r *Reader) Next() (Row, error) {
 	if rec, ok := r.cursor.read(); ok {
-		return r.checkedRow(rec), nil
+		return r.doubtedRow(rec), nil
 	}
 	return Row{}, cmp.Or(r.cursor.failure(), io.EOF)
 }
@@ -263,15 +305,27 @@ func (r *Reader) row(rec record) Row {
 	return row
 }
 
-// checkedRow is row, and also refuses a row whose meaning is in doubt.
-func (r *Reader) checkedRow(rec record) Row {
+// doubtedRow is row, with the doubts about its reading.
+func (r *Reader) doubtedRow(rec record) Row {
+	r.dates.doubt = nil
 	row := r.row(rec)
-	if row.Err != nil || r.sorting == nil {
+	if row.Err != nil && r.ofFile == nil {
 		return row
 	}
-	if refusal := r.sorting.checkExplained(&row); refusal != nil {
-		refusal.inRow = true
-		row.Err = refusal.at(rec.line)
+	row.Doubts = slices.Concat(r.ofFile, r.dates.doubt, r.sorting.openIn(&row))
+	for _, c := range r.unused {
+		if !saysNothing(plainCell(rec.fields, c.index)) {
+			row.Doubts = append(row.Doubts, c.doubt)
+		}
+	}
+	if rec.unnamed && r.shape.doubtful {
+		row.Doubts = append(row.Doubts, unnamedDoubt)
+	}
+	if r.hidden[rec.line] {
+		row.Doubts = append(row.Doubts, Found(HiddenRow, "the row is hidden or filtered out in the workbook"))
+	}
+	for i := range row.Doubts {
+		row.Doubts[i].Line = rec.line
 	}
 	return row
 }
@@ -281,6 +335,30 @@ func (r *Reader) Rewind() { r.cursor = r.plainRows() }
 
 // Has reports whether the file has a column.
 func (r *Reader) Has(column string) bool { return r.header.has(column) }
+
+// Header returns the header of one of the schema's columns, or "".
+func (r *Reader) Header(column string) string {
+	if i, has := r.index[column]; has {
+		return r.header.cell(r.columns[i].index)
+	}
+	return ""
+}
+
+// HasTimes reports whether most cells under a header have both a date and a time of day.
+func (r *Reader) HasTimes(column string) bool {
+	i, ok := r.index[column]
+	return ok && mostly(r.header.sample(), r.columns[i].index, func(text string) bool { return IsDate(text) && IsTime(text) })
+}
+
+// Rows yields all rows from the first. It is not for a Streamed file, whose errors it would hide.
+func (r *Reader) Rows(yield func(*Row) bool) {
+	for r.Rewind(); ; {
+		row, err := r.Next()
+		if err != nil || !yield(&row) {
+			return
+		}
+	}
+}
 
 // Bytes estimates how many bytes of the file Next has consumed, for a progress bar.
 func (r *Reader) Bytes() int64 {
@@ -297,6 +375,8 @@ func (r *Reader) Report() *Report { return &r.report }
 type Row struct {
 	Number int   // the line on which it starts, or its number in the sheet
 	Err    error // an *Error if the row must be refused; its fields are empty then
+	// Doubts are about the reading, which is provisional if there are any. The caller must pass them to Findings.Judge.
+	Doubts []Finding
 	values []string
 	index  map[string]int
 

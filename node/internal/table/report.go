@@ -21,15 +21,12 @@ type Report struct {
 
 	Preview   [][]string `json:"preview,omitempty"`   // in the order of Columns; see AddPreview
 	Questions []Question `json:"questions,omitempty"` // see Sort
-	Learned   []Answer   `json:"learned,omitempty"`   // see Reader.Learned
-
-	Warnings     []Warning `json:"warnings,omitempty"`
-	MoreWarnings int       `json:"more_warnings,omitzero"` // beyond MaxRefused
-	Causes       Causes    `json:"-"`                      // of all warnings
+	Fields    []string   `json:"fields,omitempty"`    // the columns that Options.Map can choose
+	// Recalled has the options that an earlier file with this header has supplied, as parameters with their values.
+	Recalled []string `json:"recalled,omitempty"`
 	// Uncompared counts the rows whose totals were compared only with their times, because no preview has told what they pay.
 	Uncompared int `json:"uncompared,omitzero"`
-	// Unnamed counts the rows that name nobody, but stand below a row that does. Options.RepeatNames gives them that name.
-	Unnamed int `json:"unnamed,omitzero"`
+	Findings
 
 	serials string // see serialDates.note
 }
@@ -48,50 +45,18 @@ type Skipped struct {
 	Reason string `json:"reason"`
 }
 
-// Warning is about a line that is imported although something in the file speaks against it.
-type Warning struct {
-	Line    int    `json:"line"`
-	Code    Code   `json:"code"`
-	Value   string `json:"value,omitempty"`
-	Message string `json:"message"`
-	// Hours or Days say by how much pay or leave could be wrong, if that is known.
-	Hours float64 `json:"hours,omitzero"`
-	Days  float64 `json:"days,omitzero"`
+// Skip notes that a row needs no import after all.
+func (r *Report) Skip(line int, reason string) {
+	r.Rows--
+	r.Skipped = append(r.Skipped, Skipped{line, reason})
 }
 
-// The warnings about a timecard's rows.
-const (
-	// OtherTotal warns of a row whose times give other hours than its total. Warning.Value has those hours.
-	OtherTotal Code = "other_total"
-	// OtherPay warns of a day whose total agrees with its times, but not with what the company's rules make of them. Warning.Value
-	// has the paid hours.
-	OtherPay Code = "other_pay"
-	// NoTimes warns of a row that has a total, but no times.
-	NoTimes Code = "no_times"
-	// NotWork warns of a row that is booked to a break or to time off as if that were a job. Warning.Value has that name.
-	NotWork Code = "not_work"
-)
-
-// Warn adds a warning, or only counts it if there are already MaxRefused.
-func (r *Report) Warn(w Warning) {
-	r.Causes.Add(w)
-	if w.Code == NoTimes || w.Code == OtherPay {
-		w.Code = OtherTotal // Programs know these warnings by that code.
-	}
-	if len(r.Warnings) == MaxRefused {
-		r.MoreWarnings++
-		return
-	}
-	r.Warnings = append(r.Warnings, w)
+func (r *Report) recalled(parameter, value string) {
+	r.Recalled = append(r.Recalled, parameter+"="+value)
 }
 
-// String returns the whole report for a terminal, without a final newline.
+// String says how the file was read, for a terminal and without a final newline. Findings.Lines has the notes and doubts.
 func (r *Report) String() string {
-	return strings.Join(append([]string{r.Reading()}, r.WarningNotes()...), "\n")
-}
-
-// Reading is String without the warnings.
-func (r *Report) Reading() string {
 	source := fmt.Sprintf("%s text separated by %q", r.Encoding, r.Separator)
 	if r.Format == formatXLSX {
 		source = fmt.Sprintf("workbook, sheet %q", r.Sheet)
@@ -103,24 +68,13 @@ func (r *Report) Reading() string {
 	if r.DateOrder != "" {
 		lines = append(lines, "date order: "+string(r.DateOrder))
 	}
-	return strings.Join(append(lines, r.readingNotes()...), "\n")
+	return strings.Join(append(lines, r.Assumptions()...), "\n")
 }
 
-// Notes lists what was left out or assumed, which every import should show.
-func (r *Report) Notes() []string { return append(r.readingNotes(), r.WarningNotes()...) }
-
-// WarningNotes lists each cause of a warning once.
-func (r *Report) WarningNotes() []string {
-	notes := r.Causes.Notes("line")
-	if r.Uncompared > 0 {
-		notes = append(notes, fmt.Sprintf("the totals of %d rows were compared only with their times, because no preview shows what they will pay", r.Uncompared))
-	}
-	return notes
-}
-
-func (r *Report) readingNotes() (notes []string) {
-	if r.Encoding == windows1252 {
-		notes = append(notes, "read as Windows-1252; if accents look wrong, save the file as CSV UTF-8")
+// Assumptions lists what was left out or assumed, which every import should show.
+func (r *Report) Assumptions() (notes []string) {
+	if len(r.Recalled) > 0 {
+		notes = append(notes, "remembered from an earlier file: "+quoted(r.Recalled))
 	}
 	if len(r.Sheets) > 1 {
 		notes = append(notes, fmt.Sprintf("read only the sheet %q of %s", r.Sheet, quoted(r.Sheets)))
@@ -132,13 +86,12 @@ func (r *Report) readingNotes() (notes []string) {
 		notes = append(notes, "ignored columns: "+quoted(r.Ignored))
 	}
 	for _, q := range r.Questions {
-		notes = append(notes, q.text())
+		if !q.Required {
+			notes = append(notes, fmt.Sprintf("in the column %q, %s", q.Header, q.describe()))
+		}
 	}
 	for _, s := range r.Skipped {
 		notes = append(notes, fmt.Sprintf("line %d skipped: %s", s.Line, s.Reason))
-	}
-	if r.Unnamed > 0 {
-		notes = append(notes, fmt.Sprintf("%d rows name nobody; if each belongs to the person above it, add --repeat-names", r.Unnamed))
 	}
 	return notes
 }
@@ -146,9 +99,8 @@ func (r *Report) readingNotes() (notes []string) {
 // AddPreview puts the first n readable rows into the report, with secrets masked.
 func (r *Reader) AddPreview(n int) {
 	defer r.Rewind()
-	for r.Rewind(); len(r.report.Preview) < n; {
-		row, err := r.Next()
-		if err != nil {
+	for row := range r.Rows {
+		if len(r.report.Preview) == n {
 			return
 		}
 		if row.Err != nil {

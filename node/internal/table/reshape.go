@@ -22,7 +22,7 @@ func (l Line) Cell(index int) string { return strings.TrimPrefix(fieldAt(l.Cells
 // A Reshaper unpivots a wide table, such as one with a column for each date, so that it can be read like any other. It
 // emits a header and then the rows, each with the number of the line that it comes from, until emit returns false. If it
 // emits nothing, the file is read as it is.
-type Reshaper func(lines []Line, emit func(Line) bool) *Error
+type Reshaper func(lines []Line, opts *Options, emit func(Line) bool) *Error
 
 // reshapedHeader returns the header of the reshaped text, or nil if the text keeps its shape.
 func reshapedHeader(ctx context.Context, text, separators string, schema Schema, opts Options) *header {
@@ -34,7 +34,7 @@ func reshapedHeader(ctx context.Context, text, separators string, schema Schema,
 	if err != nil {
 		return &header{err: err}
 	}
-	err = schema.Reshape(lines, out.add)
+	err = schema.Reshape(lines, &opts, out.add)
 	switch {
 	case err != nil:
 		return &header{err: err, reshaped: true}

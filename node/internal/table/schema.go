@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -14,8 +15,11 @@ const (
 	MaxRows     = 1_000_000 // below the header; about as many as a sheet can hold
 	MaxRowBytes = 64 << 10  // far more than any valid row
 	MaxRefused  = 1000      // refused rows after which an import should stop, because the whole file is wrong
-	maxColumns  = 1000      // named in a header; bounds a Report
-	headerLines = 100       // the header is searched for in this many lines
+	// RowsPerPart is the size of the parts that Options.Part counts. It equals the number of PINs that one request may set.
+	RowsPerPart = 100
+
+	maxColumns  = 1000 // named in a header; bounds a Report
+	headerLines = 100  // the header is searched for in this many lines
 )
 
 // Type says how the cells of a column are checked and normalised. Dates and times become "2026-12-24",
@@ -55,11 +59,14 @@ type Column struct {
 
 // Schema describes the table that an import expects.
 type Schema struct {
+	Name    string // of the import, under which answers about its files are remembered
 	Columns []Column
 	// Check, if set, rejects a header for a reason that Required cannot express, such as "one of these two".
 	Check func(has func(column string) bool) error
 	// Person has the columns that say whose a row is, if a report may name each person only once above her rows.
 	Person []string
+	// Excluded has the columns that are not looked for once the user has chosen a header for one of Excluding.
+	Excluding, Excluded []string
 	// Reshape, if set, may rewrite the table before its header is matched.
 	Reshape Reshaper
 }
@@ -85,17 +92,18 @@ const (
 // Options decide what cannot be detected from a file. The zero value detects everything.
 type Options struct {
 	Map       map[string]string // column name to its header, to a position such as "#3", or to "" to leave it out
-	Ignore    []string          // headers or positions of columns that are neither read nor reported by CheckUnused
+	Implied   map[string]string // the same, as the import itself has concluded; it yields to Map, and is not remembered
+	Ignore    []string          // headers or positions of columns that are neither read nor asked about
 	Sheet     string            // a sheet's name, or its number from 1
 	DateOrder DateOrder
 	MaxBytes  int64  // 0 means MaxBytes
 	MaxRows   int    // 0 means MaxRows
 	People    People // for a file of punches
 
-	// Ask says that the caller can answer questions, so that one stops the import. See Doubt for other callers.
-	Ask bool
-	// AskValues says that the caller can also answer about a column that only its values suggest. Others get a warning.
-	AskValues bool
+	Encoding string // of a text file that is not UTF-8 and has no byte order mark
+	// UsualOrder is the order of dates that the file's program is known to write.
+	UsualOrder DateOrder
+	Answers    []string // to doubts, each as CODE=ANSWER
 	// RepeatNames gives a row that names nobody to the person above, even if that person's own row has a shift.
 	RepeatNames bool
 	Means       []string // answers for Sort, each as HEADER:VALUE=MEANING
@@ -118,6 +126,9 @@ func (o Options) validate(s Schema) error {
 	}
 	if len(o.Ignore) > maxColumns {
 		return errorf(BadOption, "--ignore takes at most %d columns", maxColumns)
+	}
+	if _, err := htmlindex.Get(o.Encoding); err != nil && o.Encoding != "" {
+		return errorf(BadOption, "--encoding must name an encoding such as windows-1252 or gb18030, not %q", clip(o.Encoding))
 	}
 	names := s.names()
 	for column := range o.Map {

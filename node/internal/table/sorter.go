@@ -14,7 +14,6 @@ type Sorter struct {
 	Meanings []Meaning
 	Usual    string // the meaning of a row about which no column says anything; it may be empty
 	Opposite string // the meaning of "no" under a header that means Usual, such as "Active"
-	Open     string // if set, the meaning of open values in Column, for an import that must not take them as usual
 
 	Column  string   // the column of the schema that holds the kinds, if there is one
 	Headers []string // words in a header that identify such a column whatever its values; see HasWord
@@ -28,28 +27,21 @@ type Sorter struct {
 	Suggest func(value string) string
 	// Neutral, if set, recognises values that are usual but do not help to recognise the column, such as "Part-time".
 	Neutral func(value string) bool
-	// Follows may name a column of the schema. A column whose values follow from that one's adds nothing, and only warns.
-	Follows string
 	// Settled, if set, reports that a row's other columns already show it to be unusual, as a last day does for a leaver.
-	// No answer is needed for such rows, and a column whose values single them out is recognised in any language.
+	// No answer is needed for such rows.
 	Settled func(*Row) bool
-	// Harmless says that no answer can change pay, so that open values only cause a warning.
+	Strict  bool // see leavesEmptyOpen
+	// Harmless says that no answer can change pay, so that open values hold nothing back.
 	Harmless bool
-	// Doubt says which rows with open values are refused if the caller cannot be asked.
-	Doubt Doubt
 	// Applies, if set, reports whether a row needs a value at all. The empty cells of other rows are not asked about.
 	Applies func(*Row) bool
 	// Bound limits the sorter to Column. That column is then asked about even if it has a single value, and the report leaves
 	// out its usual values, which would hide the few that need a look.
 	Bound bool
-	// Guess, if set, is the only way in which the sorter finds its column, and it gets the column's header and values. Such a column
-	// refuses no row and is read only where it has been explained. It stops only an import with Options.AskValues.
-	Guess func(header string, values []string) bool
-	// SuggestUnder is Suggest for a sorter with Guess, whose values mean nothing without their header.
-	SuggestUnder func(header, value string) string
+	// Ticks, if set, returns what yes and no mean under a header, or two empty strings.
+	Ticks func(header string) (yes, no string)
 
-	words     map[string]string   // by valueKey
-	firstWith map[string][]string // the first row with each value of the column Follows
+	words map[string]string // by valueKey
 }
 
 // Unsure is what Sorter.Suggest returns for a value that belongs to the topic but could have any meaning.
@@ -62,10 +54,9 @@ type sortedColumn struct {
 	label    string            // precedes a yes or no in a message
 	meanings map[string]string // by the cell's text; only those that are not usual
 
-	sorter  *Sorter
-	header  string
-	column  string            // of the schema, or else the header
-	doubted map[string]string // the values whose rows are refused, by the cell's text
+	sorter *Sorter
+	open   map[string]string // the values whose rows are held back, by the cell's text
+	doubt  Finding
 }
 
 // sorting is the outcome of Sort.
@@ -95,14 +86,30 @@ func (r *Row) MeansBy(topic string) (meaning, value string) {
 	return r.sorting.usual[topic], ""
 }
 
-// Sort finds the columns that sort the rows into kinds, and settles what their values mean. Call it once, before Next.
+// openIn returns a doubt for each column in which a row has a value that nobody has explained.
+func (s *sorting) openIn(row *Row) (found []Finding) {
+	for i := 0; s != nil && i < len(s.columns); i++ {
+		c := &s.columns[i]
+		if value, open := c.open[fieldAt(row.fields, c.index)]; open && c.sorter.needsValue(row, value) {
+			found = append(found, c.doubt)
+			found[len(found)-1].Value = value
+		}
+	}
+	return found
+}
+
+func (s *Sorter) needsValue(row *Row, value string) bool {
+	return (s.Settled == nil || !s.Settled(row)) && (value != "" || s.Applies == nil || s.Applies(row))
+}
+
+// Sort accounts for the columns that the schema does not read, and for those that sort the rows into kinds. Call it once, after
+// Witnesses and before Next.
 //
 // Each column goes to the sorter with the best evidence for it, or to the first among equals. A value's meaning comes
 // from Options.Means, from Options.Remembered, or from the sorter's words. Words are trusted to make a row unusual only if
-// the header is recognised too; otherwise they are suggestions. A value that stays open stops the import with an *Error
-// that has Questions, provided that the caller can answer, that the column has several values and that the answer could change
-// pay. In all other cases the report has the question as a warning, and the value's rows are usual unless Sorter.Doubt refuses them.
-func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
+// the header is recognised too; otherwise they are suggestions. A value that stays open is a doubt about its rows. So is a column
+// that no sorter recognises, unless it is known to be harmless; see examineUnknown.
+func (r *Reader) Sort(ctx context.Context, lacks Lacks, sorters ...Sorter) error {
 	given, err := r.givenAnswers()
 	if err != nil {
 		return err
@@ -113,7 +120,6 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 		r.sorting.usual[s.Topic] = s.Usual
 		if header, mapped := r.opts.Map[s.Column]; !mapped || header != "" {
 			s.indexWords()
-			s.firstWith = make(map[string][]string)
 			active = append(active, &s)
 		}
 	}
@@ -128,24 +134,21 @@ func (r *Reader) Sort(ctx context.Context, sorters ...Sorter) error {
 		if err := c.choose(active); err != nil {
 			return err
 		}
+		if c.sorter == nil && c.bound == nil {
+			r.examineUnknown(c, cmp.Or(active...), &lacks)
+		}
 	}
-
 	slices.SortStableFunc(columns, func(a, b *candidate) int { return cmp.Compare(b.evidence, a.evidence) })
 	served := make(map[*Sorter]bool)
 	for _, c := range columns {
-		if c.sorter == nil || (c.sorter.Single && served[c.sorter] && c.given == nil) {
-			continue
+		if c.sorter != nil && (!c.sorter.Single || !served[c.sorter] || c.given != nil) {
+			served[c.sorter] = r.ask(c) || served[c.sorter]
 		}
-		if len(r.report.Questions) >= maxQuestions {
-			if c.evidence > byGuess {
-				return errorf(TooLarge, "more than %d columns sort the rows into kinds; leave some out with --ignore", maxQuestions)
-			}
-			break
-		}
-		served[c.sorter] = r.ask(c) || served[c.sorter]
 	}
-	r.report.Learned = Remember(nil, r.report.Learned)
-	return r.unanswered()
+	if len(r.report.Questions)+len(r.unused) > maxQuestions {
+		return errorf(TooLarge, "more than %d columns need an explanation; delete those that are not needed, or leave them out with --ignore", maxQuestions)
+	}
+	return nil
 }
 
 func (s *Sorter) indexWords() {
@@ -196,15 +199,9 @@ func (s *Sorter) meaning(answer string) string {
 // whether the column has anything to say, which it has not if the user has answered Ignore throughout.
 func (r *Reader) ask(c *candidate) (speaks bool) {
 	s := c.sorter
-	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore}), what: s.What}
-	read := sortedColumn{topic: s.Topic, index: c.index, sorter: s, header: q.Header, meanings: make(map[string]string), doubted: make(map[string]string)}
-	read.column = printable(q.Header)
-	if c.bound != nil {
-		read.column = s.Column
-	}
-	decisive := c.decisive() && (s.Guess == nil || r.opts.AskValues || c.given != nil)
-	q.harmless = s.Harmless
-	if c.flag(s) != "" {
+	q := Question{Topic: s.Topic, Header: r.header.name(c.index), Meanings: append(slices.Clip(s.Meanings), Meaning{Name: Ignore})}
+	read := sortedColumn{topic: s.Topic, index: c.index, sorter: s, meanings: make(map[string]string), open: make(map[string]string)}
+	if yes, _ := c.ticks(s); yes != "" {
 		read.label = printable(c.header) + ": "
 	}
 	used := false
@@ -222,14 +219,13 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		}
 		speaks = true
 		used = used || v.Meaning != ""
-		matters := decisive && v.Meaning == "" && k.settled[s] < k.rows
-		q.Required = q.Required || (matters && r.asks())
-		read.add(k, c.meaningOf(v), matters && !r.asks() && c.doubts(k.value))
+		matters := v.Meaning == "" && k.settled[s] < k.rows && !s.Harmless
+		q.Required = q.Required || matters
+		read.add(k, v.Meaning, matters)
 	}
-	isOpen := func(v Value) bool { return v.Meaning == "" }
-	if slices.ContainsFunc(q.Values, isOpen) && s.Guess != nil && !q.Required {
-		q.warned = true
-		r.report.Warn(Warning{Line: r.header.line, Code: Code(s.Topic), Value: q.Header, Message: q.advice()})
+	read.doubt = Finding{Code: Unexplained, Column: q.Header, Message: q.advice(s.What), Choices: c.choices}
+	if c.choices == nil && c.bound == nil {
+		read.doubt.Choices = r.columnChoices(c.index, nil)
 	}
 	if len(q.Values) > 0 {
 		r.report.Questions = append(r.report.Questions, q)
@@ -242,36 +238,15 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 	return speaks
 }
 
-// meaningOf returns the meaning with which the rows that have a value are read.
-func (c *candidate) meaningOf(v Value) string {
-	if v.Meaning == "" && c.bound != nil {
-		return c.sorter.Open
-	}
-	return v.Meaning
-}
-
-func (c *sortedColumn) add(k *kind, meaning string, doubted bool) {
+func (c *sortedColumn) add(k *kind, meaning string, open bool) {
 	for _, text := range k.spellings {
 		if meaning != c.sorter.Usual {
 			c.meanings[text] = meaning
 		}
-		if doubted {
-			c.doubted[text] = k.value
+		if open {
+			c.open[text] = k.value
 		}
 	}
-}
-
-// decisive reports whether the column divides the rows in a way that could change pay. Values that occur only in settled
-// rows divide nothing: if every T has a last day, nobody needs to say what A means.
-func (c *candidate) decisive() bool {
-	s := c.sorter
-	unsettled := 0
-	for _, k := range c.kinds {
-		if k.settled[s] < k.rows {
-			unsettled++
-		}
-	}
-	return c.evidence > byHint && (unsettled > 1 || s.Bound || s.Guess != nil) && !s.Harmless && (s.Follows == "" || c.divides[s])
 }
 
 // explain finds the meaning of one of the column's values.
@@ -287,57 +262,48 @@ func (c *candidate) explain(k *kind) Value {
 			return v
 		}
 	}
-	v.Suggestion = s.meaning(c.suggestion(k.value))
+	v.Suggestion = s.meaning(s.suggest(k.value))
 	return v
-}
-
-func (c *candidate) suggestion(value string) string {
-	if c.sorter.SuggestUnder != nil {
-		return c.sorter.SuggestUnder(c.header, value)
-	}
-	return c.sorter.suggest(value)
 }
 
 // wordFor returns the meaning that a value has without any answer, or "".
 func (c *candidate) wordFor(value string) string {
 	s := c.sorter
+	yes, no := c.ticks(s)
 	switch {
-	case s.Guess == nil:
+	case yes == "" || !isTick(value):
+	case value != "" && isYes(value):
+		return yes
+	case value != "" || yes != s.Usual:
+		return no
+	case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && isNo(k.value) }):
+		return "" // among nothing but ticks, an empty cell may well mean no
+	}
+	switch meaning := s.know(value); {
+	case value == "" && yes == "" && c.leavesEmptyOpen():
+		return ""
 	case value == "":
 		return Ignore
-	case c.suggestion(value) == s.Usual:
-		return s.Usual
-	default:
-		return ""
-	}
-	if flag := c.flag(s); flag != "" && isTick(value) {
-		switch {
-		case value != "" && isYes(value):
-			return flag
-		case flag != s.Usual:
-			return cmp.Or(s.Usual, Ignore)
-		case value != "":
-			return s.Opposite
-		case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && isNo(k.value) }):
-			return "" // among nothing but ticks, an empty cell may well mean no
-		}
-	}
-	if c.leavesOpen(value) {
-		return ""
-	}
-	if value == "" {
-		return Ignore
-	}
-	if s.Neutral != nil && s.Neutral(value) {
+	case s.Neutral != nil && s.Neutral(value):
 		return cmp.Or(s.Usual, Ignore)
+	case meaning == s.Usual || c.named(s):
+		return meaning
 	}
-	meaning := s.know(value)
-	if meaning != s.Usual && !c.named(s) {
-		return ""
-	}
-	return meaning
+	return ""
 }
 
-// Learned returns the answers in Options.Means that the company does not remember yet. An import stores them unless it is
-// a dry run.
-func (r *Reader) Learned() []Answer { return r.report.Learned }
+// leavesEmptyOpen reports whether a column says so when a row is usual, as with "Approved", so that an empty cell may mean the opposite.
+// Many programs fill such a column only now and then, so the empty cells must be no more than the usual ones, unless the sorter is Strict.
+func (c *candidate) leavesEmptyOpen() bool {
+	s := c.sorter
+	usual := 0
+	empty := 0
+	for _, k := range c.kinds {
+		if k.value == "" {
+			empty = k.rows
+		} else if s.know(k.value) == s.Usual {
+			usual += k.rows
+		}
+	}
+	return s.Usual != "" && usual > 0 && c.named(s) && (empty <= usual || s.Strict)
+}

@@ -3,7 +3,6 @@ package table
 import (
 	"cmp"
 	"context"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,8 +14,10 @@ const (
 	maxKinds = 60
 	// maxNamedKinds applies under a known header, and leaves room for every site of a chain.
 	maxNamedKinds = 2000
-	// maxQuestions bounds a report, and the columns that may take the memory for maxNamedKinds.
-	maxQuestions = 20
+	// maxWide bounds the columns that may take the memory for maxNamedKinds.
+	maxWide = 20
+	// maxQuestions bounds a report.
+	maxQuestions = 100
 )
 
 // evidence says why a column is taken to sort the rows, from the weakest reason to the strongest.
@@ -24,8 +25,7 @@ type evidence int
 
 const (
 	noEvidence evidence = iota
-	byHint              // one familiar value among many others
-	byGuess             // see Sorter.Guess
+	byShape             // a few values that nobody knows, or one familiar value among many others
 	byValues
 	byHeader
 	byBoth
@@ -86,8 +86,9 @@ type candidate struct {
 	bySpelling map[string]*kind // nil once there are more than limit
 	kinds      []*kind
 	rows       int
-	divides    map[*Sorter]bool // rows that agree in Sorter.Follows differ here
+	sample     []string // the first cells that say something
 
+	choices  []Choice // the other ways to read an unknown column
 	sorter   *Sorter
 	evidence evidence
 }
@@ -112,13 +113,13 @@ func (r *Reader) candidates(sorters []*Sorter, given map[int]map[string]string) 
 		}
 		c := r.newCandidate(i, sorters, remembered[Fold(r.header.cell(i))])
 		c.given = given[i]
-		if len(sorters) == 0 || (r.header.taken(i) && c.bound == nil) {
+		if r.header.taken(i) && c.bound == nil {
 			if c.given != nil {
 				return nil, errorf(BadOption, "--means: this import has no question about the column %q", c.header)
 			}
 			continue
 		}
-		if c.bound != nil || (wide < maxQuestions && len(c.headed)+len(c.given)+len(c.remembered) > 0) {
+		if c.bound != nil || (wide < maxWide && len(c.headed)+len(c.given)+len(c.remembered) > 0) {
 			c.limit = maxNamedKinds
 			wide++
 		}
@@ -137,7 +138,6 @@ func (r *Reader) newCandidate(index int, sorters []*Sorter, answers []Answer) *c
 			c.headed = append(c.headed, s)
 		}
 	}
-	c.divides = make(map[*Sorter]bool)
 	c.remembered = make(map[string]map[string]string)
 	for _, a := range answers {
 		if c.remembered[a.Topic] == nil {
@@ -164,12 +164,12 @@ func (r *Reader) tally(ctx context.Context, columns []*candidate, sorters []*Sor
 			}
 		}
 		for _, c := range columns {
+			if len(c.sample) < judgedCells && !saysNothing(plainCell(rec.fields, c.index)) {
+				c.sample = append(c.sample, plainCell(rec.fields, c.index))
+			}
 			if text := fieldAt(rec.fields, c.index); text != "" || c.needsValue(r, rec) {
 				c.count(text, settled)
 			}
-		}
-		for _, s := range sorters {
-			r.findDividing(s, rec, columns)
 		}
 		return nil
 	})
@@ -187,25 +187,6 @@ func (c *candidate) needsValue(r *Reader, rec record) bool {
 		}
 	}
 	return true
-}
-
-// findDividing notes the columns in which a record differs from the first one with the same value in s.Follows.
-func (r *Reader) findDividing(s *Sorter, rec record, columns []*candidate) {
-	i, ok := r.index[s.Follows]
-	if !ok {
-		return
-	}
-	value := fieldAt(rec.fields, r.columns[i].index)
-	first, seen := s.firstWith[value]
-	if !seen && len(s.firstWith) < maxKinds {
-		s.firstWith[value] = rec.fields
-		return
-	}
-	for _, c := range columns {
-		if c.bySpelling[fieldAt(first, c.index)] != c.bySpelling[fieldAt(rec.fields, c.index)] {
-			c.divides[s] = true
-		}
-	}
 }
 
 func (c *candidate) count(text string, settled []*Sorter) {
@@ -257,7 +238,7 @@ func (c *candidate) choose(sorters []*Sorter) error {
 	for _, s := range sorters {
 		e := c.weigh(s)
 		if c.given != nil && !s.Bound {
-			e = max(e, byHint)
+			e = max(e, byShape)
 		}
 		if e > c.evidence && c.answersFit(s) {
 			c.sorter = s
@@ -279,8 +260,8 @@ func (c *candidate) choose(sorters []*Sorter) error {
 	return nil
 }
 
-// confirms reports whether answers say that their column sorts the rows. To dismiss a warning with Ignore must not make
-// the column's next new value stop an import.
+// confirms reports whether answers say that their column sorts the rows. To dismiss a question with Ignore must not make
+// the column's next new value hold its rows back.
 func confirms(answers map[string]string) bool {
 	for _, meaning := range answers {
 		if meaning != Ignore {
@@ -302,45 +283,38 @@ func (c *candidate) answersFit(s *Sorter) bool {
 func (c *candidate) named(s *Sorter) bool { return c.bound == s || slices.Contains(c.headed, s) }
 
 func (c *candidate) weigh(s *Sorter) evidence {
+	yes, _ := c.ticks(s)
 	switch {
 	case c.bound == s:
 		return bySchema
 	case s.Bound:
 		return noEvidence
-	case s.Guess != nil && (confirms(c.remembered[s.Topic]) || c.isGuessed(s)):
-		return byGuess
-	case s.Guess != nil:
-		return noEvidence
 	case confirms(c.remembered[s.Topic]):
 		return byAnswer
 	case HasWord(s.Except...)(c.header) || c.share(isMeasure) > 0.5:
 		return noEvidence
-	case c.flag(s) != "":
+	case yes != "":
 		return byBoth
 	}
 	// Numbers, letters and ticks mean something else under each header, so they are no evidence.
-	familiar := c.share(func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) && s.suggest(v) != "" })
+	isWord := func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) }
+	familiar := c.share(func(v string) bool { return isWord(v) && s.suggest(v) != "" })
+	isUnusual := func(v string) bool {
+		return isWord(v) && s.Usual != "" && cmp.Or(s.words[valueKey(v)], s.Usual) != s.Usual
+	}
 	switch {
 	case c.named(s) && familiar > 0:
 		return byBoth
 	case c.named(s):
 		return byHeader
-	case describes(c.header):
+	case describes(c.header) && (familiar < 0.5 || c.share(isUnusual) == 0):
 		return noEvidence
-	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1, c.shaped() && c.singlesOut(s):
+	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1:
 		return byValues
 	case familiar > 0 && len(c.kinds) <= maxKinds:
-		return byHint
+		return byShape
 	}
 	return noEvidence
-}
-
-func (c *candidate) isGuessed(s *Sorter) bool {
-	values := make([]string, len(c.kinds))
-	for i, k := range c.kinds {
-		values[i] = k.value
-	}
-	return len(values) <= fewKinds && c.share(isMeasure) == 0 && s.Guess(c.header, values)
 }
 
 // fewKinds is the most values among which a single familiar one is unlikely to be a coincidence.
@@ -373,37 +347,19 @@ func isLabel(value string) bool {
 
 func isTick(value string) bool { return value == "" || isYes(value) || isNo(value) }
 
-// shaped reports whether the column has several values that repeat.
-func (c *candidate) shaped() bool { return len(c.kinds) > 1 && 3*len(c.kinds) <= 2*c.rows }
-
-// flag returns the meaning of "yes" in a column of mostly yes and no whose header is itself a value, such as
-// "Terminated" or "Is active". For other columns it returns "".
-func (c *candidate) flag(s *Sorter) string {
+// ticks returns the meanings of yes and no in a column of mostly yes and no whose header is itself a value, such as
+// "Terminated" or "Is active". For other columns it returns two empty strings.
+func (c *candidate) ticks(s *Sorter) (yes, no string) {
 	if len(c.kinds) > maxKinds || c.share(isTick) < 0.5 {
-		return ""
+		return "", ""
+	}
+	if s.Ticks != nil {
+		return s.Ticks(c.header)
 	}
 	word := strings.TrimSuffix(strings.TrimSuffix(Fold(c.header), "flag"), "yn")
-	bare := strings.TrimPrefix(word, "is")
-	meaning := cmp.Or(s.words[word], s.words[bare])
-	if meaning == s.Usual && s.Opposite == "" {
-		return ""
+	yes = cmp.Or(s.words[word], s.words[strings.TrimPrefix(word, "is")], s.words[strings.TrimPrefix(word, "是否")])
+	if yes == s.Usual {
+		return yes, s.Opposite
 	}
-	return meaning
-}
-
-// singlesOut reports whether the settled rows gather under some of the column's values too neatly for chance. If rows
-// had their values at random, each settled row after the first of its value would fall among those values with a
-// probability that equals their share of all rows. That share must be the smaller part, because a large company always
-// has some small group that nobody has left.
-func (c *candidate) singlesOut(s *Sorter) bool {
-	const chance = 0.001
-	var repeats, rows int
-	for _, k := range c.kinds {
-		if k.settled[s] > 0 {
-			repeats += k.settled[s] - 1
-			rows += k.rows
-		}
-	}
-	share := float64(rows) / float64(c.rows)
-	return len(c.kinds) <= fewKinds && share <= 0.5 && math.Pow(share, float64(repeats)) < chance
+	return yes, cmp.Or(s.Usual, Ignore)
 }

@@ -31,7 +31,7 @@ func streamOf(ctx context.Context, from io.Reader, maxBytes int64) (start scanne
 	}
 	start.stream = &stream{file: file}
 	start.advance()
-	if _, wide := utf16Order(start.rest); wide || strings.HasPrefix(start.rest, zipMagic) || otherFormat(start.rest) != nil {
+	if !isUTF8(start.rest) || strings.HasPrefix(start.rest, zipMagic) || otherFormat(start.rest) != nil {
 		return start, false
 	}
 	for s := start; s.rest != "" && ctx.Err() == nil; s.advance() {

@@ -86,6 +86,7 @@ var TimecardColumns = slices.Concat(
 		{Name: "zone", Words: list("Time Zone, Zona horaria, Zeitzone, 时区")},
 		{Name: "job", When: timed, FreeText: true, Repeats: true},
 		{Name: "site", When: timed, FreeText: true, Repeats: true},
+		TotalColumn,
 	},
 )
 
@@ -94,97 +95,34 @@ var (
 	// notPunched marks the columns with times that a program has added to a row, such as when it was created or approved.
 	notPunched = list("creat, updat, modif, edit, upload, download, sync, server, receiv, export, import, insert, approv, sched, plan, origin, " +
 		"cycle, period, erstellt, geändert, soll, creado, actualiz, 考勤时间, 创建, 更新, 上传, 计划")
-	amounts    = list("total, hours, duration, work, late, early, dauer, stunden, horas, 时长, 工时, 迟到, 早退")
-	dayCounts  = list("days, tage, días, 天数")
 	breakWords = list("break, lunch, meal, unpaid, paus, descanso, comida, 休息, 午休")
-	inWords    = list("in, start, back, return, arriv, komm, von, entrada, 上班, 签到")
-	outWords   = list("out, end, stop, finish, left, leav, exit, depart, geh, bis, salida, fin, 下班, 签退")
+	// besideHours recognises what timecards and logs have beside the punches: money, planned and derived hours, and where people worked.
+	besideHours = HasWord(list("wage, wages, rate, pay, salary, tip, tips, gratuity, sales, cost, amount, gross, earnings, regular, overtime, ot, " +
+		"double, doubletime, scheduled, planned, variance, late, early, shift, schedule, job, project, task, activity, site, location, store, " +
+		"branch, area, verify, verification, sn, serial, mchn, antipass, proxywork, card, temperature, mask, utc, " +
+		"lohn, soll, schicht, projekt, standort, salario, turno, proyecto, 班次, 迟到, 早退, 地点, 加班")...)
 )
 
-// TimecardLacks describes, for CheckUnused, the columns that a file without a column for the kind of punch may have under
-// unknown headers.
-func TimecardLacks(has func(string) bool) []Lack {
-	times := func(name string, headers []string, except ...[]string) Lack {
+// PunchLacks describes the columns that a file of punches may have under unknown headers.
+func PunchLacks(has func(string) bool) Lacks {
+	next := func(name string) string {
 		n := 1
-		for n < maxPairs && (has(numberedHeaders(name, n)) || (name == "in" && n == 1)) {
+		for n < maxPairs && has(numberedHeaders(name, n)) {
 			n++
 		}
-		return Lack{Column: numberedHeaders(name, n), What: "times of punches", Fits: IsTime, Headers: headers,
-			Except: slices.Concat(append(except, notPunched)...)}
+		return numberedHeaders(name, n)
+	}
+	isHarmless := func(header string) bool {
+		isTime := isTimeOff(header) || mayBeTimeOff(header) || mayBeBreak(header) || mentions(header, list("start, end, from"))
+		return mentions(header, notPunched) || (besideHours(header) && !isTime)
 	}
 	if !has("out") {
-		return []Lack{times("out", outWords, list("shift")), times("out", nil, list("shift, date, stamp, utc"))}
+		return Lacks{Labels: list("kind"), Times: list("out"), Dates: list("date"), Amounts: list("kind"), Harmless: isHarmless, NoAmounts: has("kind")}
 	}
-	shift := list("shift")
-	lacks := []Lack{times("out", outWords, amounts, breakWords, shift), times("in", inWords, amounts, breakWords, shift)}
-	if !has("break_start") {
-		lacks = append(lacks, Lack{Column: "break_length", What: "lengths of breaks", Headers: breakWords,
-			Except: slices.Concat(notPunched, dayCounts), Fits: isBreakLength})
+	return Lacks{
+		Labels: list("break_type"), Times: []string{next("in"), next("out"), next("break_start"), next("break_end")},
+		Dates: list("in_date, out_date"), Amounts: list("break_length, total"), Harmless: isHarmless,
 	}
-	for _, name := range []string{"break_start", "break_end"} {
-		lacks = append(lacks, times(name, breakWords, amounts, list("length, paid")))
-	}
-	return lacks
-}
-
-// CheckLaterPair looks for two unused columns whose times follow the end of the shift, such as those of overtime. Only their values
-// suggest them, so they stop the import only with Options.AskValues.
-func (r *Reader) CheckLaterPair() error {
-	n := 2
-	for n < maxPairs && r.Has(numberedHeaders("out", n)) {
-		n++
-	}
-	in := numberedHeaders("in", n)
-	out := numberedHeaders("out", n)
-	if _, answered := r.opts.Map[in]; answered || !r.Has("out") || r.Has(in) {
-		return nil
-	}
-	sample := r.header.sample()
-	unused := r.Witnesses(func(header string) bool { return !mentions(header, slices.Concat(notPunched, amounts, breakWords)) })
-	for i := 1; i < len(unused); i++ {
-		start := unused[i-1]
-		end := unused[i]
-		if end.index != start.index+1 || !clocksRise(sample, r.columns[r.index["out"]].index, start.index, end.index) {
-			continue
-		}
-		e := errorf(UnusedColumn, "the columns %q and %q look like further work; read them with --map %q and --map %q, or leave them out with --ignore",
-			start.Header, end.Header, in+"="+start.Header, out+"="+end.Header)
-		if r.opts.AskValues {
-			return e.choose(in, []string{start.Header}).at(r.header.line)
-		}
-		r.report.Warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: start.Header, Message: e.Message})
-	}
-	return nil
-}
-
-// clocksRise reports whether most rows with a time in the column start have it from the time in out to before that in end.
-func clocksRise(rows [][]string, out, start, end int) bool {
-	balance := 0
-	for _, fields := range rows {
-		switch from := clockIn(fields, start); {
-		case from == "":
-		case clockIn(fields, out) != "" && clockIn(fields, out) <= from && from < clockIn(fields, end):
-			balance++
-		default:
-			balance--
-		}
-	}
-	return balance > 0
-}
-
-// HeaderAfter returns the header of the column that follows one of the schema's, or "".
-func (r *Reader) HeaderAfter(column string) string {
-	i, ok := r.index[column]
-	if !ok {
-		return ""
-	}
-	return r.header.cell(r.columns[i].index + 1)
-}
-
-// isBreakLength reports whether a cell holds a length that is too short to be a time of day.
-func isBreakLength(cell string) bool {
-	length, ok := parseLength(cell, "")
-	return ok && length < 5*time.Hour
 }
 
 // TimecardMissing returns the missing half of a pair of columns, such as out if the header has only in, or "".

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 )
 
 // The topics on which the columns of a file of punches are read or asked about. Stored answers name them.
@@ -47,14 +46,13 @@ var (
 func typeSorter() Sorter {
 	return Sorter{
 		Topic: TimecardType, What: "which rows are work", Column: "entry_type", Usual: meansWork, Opposite: meansSkip,
-		Doubt:   DoubtOutliers,
 		Applies: func(row *Row) bool { return field(row, "in")+field(row, "out")+field(row, "time") != "" },
 		Headers: list("type, status, pay code, earning, category, valid, validity, approval, result, art, typ, lohnart, zeitart, tipo, estado, concepto, " +
 			"类型, 状态, 结果"),
 		Except: list("break, meal, verify, verification, device, terminal, card, employee, employment, user, person, job, mask, temperature, sync, export, " +
 			"billable, invoice, tip, tips"),
 		Meanings: []Meaning{
-			{Name: meansWork, Words: list("worked, approved, valid, ok, success, genehmigt, gültig, aprobado, válido")},
+			{Name: meansWork, Words: list("worked, approved, valid, ok, success, genehmigt, gültig, aprobado, válido, 有效")},
 			{Name: meansTimeOff, Words: list("leave, annual leave, unpaid leave, baja")},
 			{Name: meansBreak, Words: list("unpaid break, meal break, lunch break, pause, descanso")},
 			{Name: meansSkip, Words: list("deleted, void, voided, rejected, declined, denied, discarded, cancelled, canceled, invalid, " +
@@ -85,7 +83,7 @@ func typeSorter() Sorter {
 func breakSorter() Sorter {
 	isMeal := HasWord(list("lunch, meal, dinner, mittag, mittagspause, comida, almuerzo, 午休")...)
 	return Sorter{
-		Topic: breakTopic, What: "which breaks are paid", Column: "break_type", Usual: meansUnpaid, Bound: true, Doubt: DoubtSuggestive,
+		Topic: breakTopic, What: "which breaks are paid", Column: "break_type", Usual: meansUnpaid, Bound: true,
 		Meanings: []Meaning{{Name: meansUnpaid}, {Name: meansPaid}},
 		Applies: func(row *Row) bool {
 			return field(row, "break_start")+strings.Trim(field(row, "break_length"), "0:.,") != ""
@@ -110,28 +108,23 @@ func breakSorter() Sorter {
 	}
 }
 
-// GuessedBreakPay returns the sorter for a timecard with breaks, which may say under any header whether they are paid. neighbour is
-// the header that follows the breaks, under which any tick may say so.
-func GuessedBreakPay(neighbour string) Sorter {
+// UnknownBreakPay returns the sorter for a timecard with breaks, which may say under any header whether they are paid.
+func UnknownBreakPay() Sorter {
 	s := breakSorter()
-	return Sorter{
-		Topic: s.Topic, What: s.What, Usual: s.Usual, Meanings: s.Meanings, Single: true,
-		Guess: func(header string, values []string) bool {
-			allTicks := !slices.ContainsFunc(values, func(value string) bool { return !isTick(value) })
-			tellsPay := func(value string) bool { return s.suggest(value) == meansPaid }
-			isBeside := header == neighbour && !mentions(header, notPunched) && slices.ContainsFunc(values, isYes)
-			return slices.ContainsFunc(values, tellsPay) || (allTicks && (isBeside || mayBePaid(header) || saysUnpaid(header)))
-		},
-		SuggestUnder: func(header, value string) string {
-			if !isTick(value) {
-				return s.suggest(value)
-			}
-			if isYes(value) == !saysUnpaid(header) {
-				return meansPaid
-			}
-			return meansUnpaid
-		},
+	s.Column = ""
+	s.Bound = false
+	s.Headers = list("break, meal, lunch, pause, descanso, 休息")
+	s.Except = list("length, duration, min, minutes, hours, time, start, end, in, out, id, guid, count, dauer, 时长")
+	s.Ticks = func(header string) (yes, no string) {
+		switch {
+		case saysUnpaid(header):
+			return meansUnpaid, meansPaid
+		case mayBePaid(header) && mayBeBreak(header): // "Paid" alone may say that the shift has been paid out
+			return meansPaid, meansUnpaid
+		}
+		return "", ""
 	}
+	return s
 }
 
 // Sorters returns the sorters for a file of punches, that for the type of a row first. Jobs and sites are known by every
@@ -170,7 +163,6 @@ func (s *Sorter) addPost(id, name, payCode string) {
 // Activities are the columns in which a timecard says what people worked on. Some programs book breaks and time off there too,
 // among more projects than anyone could be asked about.
 type Activities struct {
-	report  *Report
 	columns []Witness
 }
 
@@ -181,7 +173,7 @@ var (
 
 // Activities finds those columns.
 func (r *Reader) Activities() Activities {
-	a := Activities{report: &r.report, columns: r.Witnesses(saysActivity)}
+	a := Activities{columns: r.Witnesses(saysActivity)}
 	for _, m := range r.report.Columns {
 		if m.Column == "job" {
 			a.columns = append(a.columns, Witness{m.Header, m.Position - 1})
@@ -190,26 +182,15 @@ func (r *Reader) Activities() Activities {
 	return a
 }
 
-// Check warns of a row that is recorded as work although its activity is none, unless that is one of the company's jobs.
-func (a Activities) Check(row *Row, hours time.Duration) {
+// Check returns a doubt about a row whose activity is no work, unless that is one of the company's jobs.
+func (a Activities) Check(row *Row) []Finding {
 	for _, w := range a.columns {
-		name := w.In(row)
-		if name == "" || row.Means(TimecardJob) != "" {
-			continue
-		}
-		if isBreak(name) || (isTimeOff(name) && !mayBeWork(name)) {
-			a.report.Warn(Warning{Line: row.Number, Code: NotWork, Value: clip(name), Hours: hours.Hours(), Message: fmt.Sprintf(
-				"%q is %q, but the row counts as work; if it is none, delete the row, or add %s %s %s",
-				printable(w.Header), clip(name), shellOption("--map", "entry_type="+w.Header),
-				shellOption("--means", w.Header+":"+name+"="+meansSkip), shellOption("--means", w.Header+":"+otherValues+"="+meansWork))})
-			return
+		name := printable(w.In(row))
+		if name != "" && row.Means(TimecardJob) == "" && (isBreak(name) || (isTimeOff(name) && !mayBeWork(name))) {
+			return []Finding{{Code: NotWork, Value: name, Message: fmt.Sprintf("%q is %q, which may be no work", printable(w.Header), name)}}
 		}
 	}
-}
-
-// Recall sets Options.Remembered before Sort, for callers that load the answers only if the file may need them.
-func (r *Reader) Recall(answers []Answer) {
-	r.opts.Remembered = slices.Concat(r.opts.Remembered, answers)
+	return nil
 }
 
 // LeftOut reports whether a row of a file of punches is to be skipped, for example because it was deleted.

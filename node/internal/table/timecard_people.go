@@ -43,6 +43,7 @@ type TimecardPeople struct {
 	Load        func() ([]RosterName, error)
 	LoadCompany func() (TimecardCompany, error)
 	LoadPlan    func(PlanQuery) (PlanPage, error) // may be nil
+	LoadTaken   TakenIDs
 	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
 	// import may have recorded them as work.
 	Dropped func(line int, employee string, kind punch.Kind, at time.Time)
@@ -97,6 +98,16 @@ func (p *TimecardPeople) Find(idOrName string) (string, error) {
 		return "", fault(UnknownPerson, "name", idOrName, err.Error())
 	}
 	return id, nil
+}
+
+// IDs returns the matcher for a file's column of employee ids. It matches nothing loosely if the roster cannot be read.
+func (p *TimecardPeople) IDs(r *Reader, column string) *IDs {
+	if p.Undoing || !r.Has(column) {
+		return nil
+	}
+	p.tryLoad()
+	ids, _ := r.IDs(column, &p.index, p.LoadTaken) // After an error, the ids in question become doubts.
+	return ids
 }
 
 // CheckName refuses another person's name beside an id. It passes if the roster cannot be read, because a file with ids and

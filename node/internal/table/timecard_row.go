@@ -12,9 +12,9 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// placedNote is the note on the punches that placeBreak adds. It is part of a punch's content, so changing it would make
+// PlacedNote is the note on the punches of a break whose length alone is known. It is part of a punch's content, so changing it would make
 // a repeated import conflict.
-const placedNote = "the file gives only the length of this break"
+const PlacedNote = "the file gives only the length of this break"
 
 // TimecardStamp is one punch of a row.
 type TimecardStamp struct {
@@ -26,7 +26,7 @@ type TimecardStamp struct {
 }
 
 // Placed reports whether the stamp belongs to a break of which the file gives only the length.
-func (s TimecardStamp) Placed() bool { return s.Note == placedNote }
+func (s TimecardStamp) Placed() bool { return s.Note == PlacedNote }
 
 // since returns the time from an earlier stamp to s, as far as the cells show it.
 func (s TimecardStamp) since(earlier TimecardStamp) time.Duration {
@@ -44,7 +44,9 @@ type TimecardReader struct {
 	LengthHeader string
 	DateOrder    DateOrder // of the file, if it is known
 	Undoing      bool      // as in TimecardPeople
-	Sample       LengthSample
+	Sample       Sample
+	// Continues says that some rows have nothing but a break of the shift above.
+	Continues bool
 
 	tellsHalves bool            // see Observe
 	shift       []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows
@@ -66,6 +68,14 @@ func fault(code Code, column, value, reason string) error {
 	value = fmt.Sprintf("%.100s", value)
 	return &Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %s", column, value, reason)}
 }
+
+// IsBreakOnly reports whether a row has a break, but no in or out.
+func IsBreakOnly(row *Row) bool {
+	return field(row, "in")+field(row, "time")+field(row, "out") == "" && field(row, "break_start")+field(row, "break_end") != ""
+}
+
+// HasTimedBreak reports whether a row gives the times of a break.
+func HasTimedBreak(row *Row) bool { return field(row, "break_start") != field(row, "break_end") }
 
 // Forget is called after a row was refused. It keeps breaks in the following rows from joining the last shift.
 func (r *TimecardReader) Forget() { r.shift = nil }
@@ -236,8 +246,8 @@ func (r *TimecardReader) placeBreak(text string) ([]TimecardStamp, error) {
 	}
 	start := in.Shown.Add((rest / 2).Truncate(time.Minute))
 	return []TimecardStamp{
-		{Kind: punch.BreakStart, Shown: start, Exact: in.Exact, Label: in.Label, Note: placedNote},
-		{Kind: punch.BreakEnd, Shown: start.Add(length), Exact: in.Exact, Label: in.Label, Note: placedNote},
+		{Kind: punch.BreakStart, Shown: start, Exact: in.Exact, Label: in.Label, Note: PlacedNote},
+		{Kind: punch.BreakEnd, Shown: start.Add(length), Exact: in.Exact, Label: in.Label, Note: PlacedNote},
 	}, nil
 }
 

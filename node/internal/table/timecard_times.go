@@ -20,9 +20,10 @@ var halfOfDay = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|[上下]午`)
 // Observe must see every row before the first is read. It notes whether the file tells the halves of a day apart, by am and
 // pm or by the 24-hour clock, and it samples the lengths of the shifts.
 func (r *TimecardReader) Observe(row *Row) {
-	if row.Err == nil && row.Has("out") && !r.Sample.Full() {
+	r.Continues = r.Continues || (row.Has("break_start") && IsBreakOnly(row))
+	if row.Err == nil && row.Has("out") && !r.Sample.IsFull() {
 		if stamps, err := r.pairs(row); err == nil && len(stamps)%2 == 0 {
-			r.Sample.Add(row, spanOf(stamps).Hours())
+			r.Sample.Add(row, spanOf(stamps))
 		}
 	}
 	if r.tellsHalves || !row.Has("out") {

@@ -25,8 +25,9 @@ func CutZoneLabel(text string, order DateOrder) (rest, label string) {
 		return text, ""
 	}
 	column := boundColumn{Type: Time}
-	rest, err := column.readDate(before, &dateEvidence{given: order})
-	if err != nil {
+	dates := dateEvidence{given: order}
+	rest, err := column.readDate(before, &dates)
+	if err != nil || dates.doubt != nil {
 		return text, ""
 	}
 	return rest, label

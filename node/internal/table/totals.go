@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -10,8 +11,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// Totals compares the totals that a timecard states with the hours that its rows give. The times count either way, so a difference
-// is only a warning.
+// Totals compares the totals that a timecard states with the hours that its rows give. A difference is a doubt, unless the
+// company's rules explain it.
 //
 // The company's rules may deduct the same lunch as the other program, or another one. So a caller that can preview the import sets
 // Defer, and passes what each day will pay to ComparePay. All other rows are compared with their bare times.
@@ -19,8 +20,9 @@ type Totals struct {
 	// Defer says that the rows wait for ComparePay and Close.
 	Defer bool
 
-	reader  *Reader
-	lengths Lengths
+	reader    *Reader
+	lengths   Lengths
+	paidBreak Witness
 
 	person, date string
 	day          []statedRow   // the rows of that person and date
@@ -31,19 +33,21 @@ type Totals struct {
 // statedRow is a row with its total.
 type statedRow struct {
 	statement
-	line  int
-	hours time.Duration
-	open  int  // how many more starts than ends the row has
-	fits  bool // the total agrees with the times
+	line   int
+	hours  time.Duration
+	breaks time.Duration
+	open   int  // how many more starts than ends the row has
+	fits   bool // the total agrees with the times
 }
 
 // maxDeferred is as many rows as a preview has days.
 const maxDeferred = 100_000
 
 // Totals returns the check of a timecard's totals. The sample finds them under an unknown header.
-func (r *Reader) Totals(sample *LengthSample) *Totals {
+func (r *Reader) Totals(sample Sample) *Totals {
 	t := &Totals{reader: r, lengths: r.Lengths(), deferred: make(map[int]statedRow)}
-	t.lengths.Guess(r, sample)
+	t.lengths.Choose(r, sample)
+	t.paidBreak = cmp.Or(r.Witnesses(isPaidBreak)...)
 	return t
 }
 
@@ -66,14 +70,14 @@ func (t *Totals) Begin(row *Row, person string, start time.Time) {
 // Skip checks a row that has no times, and so adds no hours. One without a date sums up other rows.
 func (t *Totals) Skip(row *Row) {
 	if row.Field("date")+row.Field("in_date") != "" || (!row.Has("date") && !row.Has("in_date")) {
-		t.warnOfNoTimes(row)
+		t.checkNoTimes(row)
 	}
 }
 
-func (t *Totals) warnOfNoTimes(row *Row) {
+func (t *Totals) checkNoTimes(row *Row) {
 	if s := t.lengths.statedIn(row); s.excludes(0) && !isSum(row.fields) {
-		t.reader.report.Warn(Warning{Line: row.Number, Code: NoTimes, Value: "0:00", Hours: s.readings[0].value.Hours(),
-			Message: s.text + ", but the row has no times, so nothing is recorded for it; add its times, or enter it as an absence"})
+		t.reader.report.Mark(Finding{Line: row.Number, Code: NoTimes, Value: "0:00", Hours: s.readings[0].value.Hours(),
+			Message: s.text + ", but the row has no times; add its times, or enter it as an absence"})
 	}
 }
 
@@ -86,7 +90,7 @@ func (t *Totals) CheckUnpunched(ctx context.Context) error {
 	for s := r.header.body; s.rest != "" && ctx.Err() == nil; {
 		rec := s.next()
 		if plainCell(rec.fields, r.shape.several-1) == "" && anyFilled(rec.fields, r.shape.dated) {
-			t.warnOfNoTimes(new(r.row(rec)))
+			t.checkNoTimes(new(r.row(rec)))
 		}
 	}
 	return ctx.Err()
@@ -115,6 +119,13 @@ func (t *Totals) Add(kind punch.Kind, at time.Time) {
 	// The hours are the sum of all ends less the sum of all starts. Counting from a fixed instant keeps those sums small.
 	row := &t.day[len(t.day)-1]
 	since := time.Duration(at.Unix()-time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC).Unix()) * time.Second
+	switch kind {
+	case punch.BreakStart:
+		row.breaks -= since
+	case punch.BreakEnd:
+		row.breaks += since
+	default:
+	}
 	if kind == punch.In || kind == punch.BreakEnd {
 		row.hours -= since
 		row.open++
@@ -161,21 +172,20 @@ func (t *Totals) compareTimes(row *statedRow, lacksPreview bool) {
 		t.reader.report.Uncompared++
 	}
 	if !row.fits {
-		t.reader.report.Warn(Warning{Line: row.line, Code: OtherTotal, Value: clockOf(row.hours), Hours: row.distance(row.hours), Message: fmt.Sprintf(
-			"%s, but the row's times give %s, which counts unless the company's rules deduct or round the difference", row.text, clockOf(row.hours))})
+		t.doubt(row, row.hours, fmt.Sprintf("%s, but the row's times give %s", row.text, clockOf(row.hours)))
 	}
 }
 
-// distance returns the hours between an amount and the nearest reading. It passes over the rare reading of "7.50" as 7:50, which has
-// no tolerance.
-func (s statement) distance(amount time.Duration) float64 {
-	nearest := (amount - s.readings[0].value).Abs()
-	for _, l := range s.readings {
-		if l.tolerance > 0 {
-			nearest = min(nearest, (amount - l.value).Abs())
-		}
+// doubt asks about a row whose total differs from what would count. The total itself can count only if a break accounts for the
+// difference, because no stated time is ever moved. If that answer has been given, Worked has applied it wherever it could.
+func (t *Totals) doubt(row *statedRow, counted time.Duration, message string) {
+	stated := row.nearest(counted)
+	f := Finding{Line: row.line, Code: ShorterTotal, Value: clockOf(counted), Hours: (stated - counted).Abs().Hours(), Message: message}
+	isBreak := (0 < stated && stated < row.hours) || (row.breaks > 0 && !row.excludes(row.hours+row.breaks))
+	if !isBreak || t.reader.report.Answer(f) == ByTotal {
+		f.Code = LongerTotal
 	}
-	return nearest.Hours()
+	t.reader.report.Mark(f)
 }
 
 // ComparePay compares the rows of one person's work date with what they will pay. If the day has other work too, the file may state
@@ -201,7 +211,7 @@ func (t *Totals) ComparePay(lines []int, paid ...time.Duration) {
 		return
 	}
 	if day.excludes(paid...) {
-		t.warnOfPay(rows, day, paid[0])
+		t.explainPay(rows, day, paid[0])
 	}
 }
 
@@ -228,26 +238,22 @@ func sumOf(rows []statedRow) (day statement) {
 	return day
 }
 
-func (t *Totals) warnOfPay(rows []statedRow, day statement, paid time.Duration) {
-	w := Warning{Code: OtherPay, Value: clockOf(paid), Hours: day.distance(paid)}
-	reason := ", because the company's rules deduct or round the difference, or let it wait for approval"
+// explainPay deals with a day that will pay other hours than its rows state. If all rows agree with their times, the rules are the cause.
+func (t *Totals) explainPay(rows []statedRow, day statement, paid time.Duration) {
 	i := slices.IndexFunc(rows, func(row statedRow) bool { return !row.fits })
 	if i >= 0 {
-		w.Code = OtherTotal
-		reason = ""
-	} else {
-		i = slices.IndexFunc(rows, func(row statedRow) bool { return row.readings != nil })
+		t.doubt(&rows[i], rows[i].hours, fmt.Sprintf("%s, but the row's times give %s, and the day will pay %s", rows[i].text, clockOf(rows[i].hours), clockOf(paid)))
+		return
 	}
-	w.Line = rows[i].line
-	w.Message = fmt.Sprintf("%s, but the day will pay %s%s", rows[i].text, w.Value, reason)
-	t.reader.report.Warn(w)
+	row := &rows[slices.IndexFunc(rows, func(row statedRow) bool { return row.readings != nil })]
+	t.reader.report.Mark(Finding{Line: row.line, Code: "other_pay", Value: clockOf(paid), Hours: (day.nearest(paid) - paid).Abs().Hours(), Message: fmt.Sprintf(
+		"%s, but the day will pay %s, because the company's rules deduct or round the difference, or let it wait for approval", row.text, clockOf(paid))})
 }
 
-// Close compares the rows that still wait with their times, and puts the warnings in the order of their lines.
+// Close compares the rows that still wait with their times.
 func (t *Totals) Close() {
 	for _, line := range slices.Sorted(maps.Keys(t.deferred)) {
 		t.compareTimes(new(t.deferred[line]), true)
 	}
 	clear(t.deferred)
-	slices.SortStableFunc(t.reader.report.Warnings, func(a, b Warning) int { return a.Line - b.Line })
 }

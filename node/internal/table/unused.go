@@ -1,25 +1,43 @@
 package table
 
 import (
-	"context"
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// Lack describes a column without which an import may store a wrong result, so that CheckUnused can recognise the column
-// under an unknown header. Set Headers if the values alone prove little: a date may be a birthday as well as a first day
-// of work.
-type Lack struct {
-	Column  string                  // of the schema
-	What    string                  // completes "looks like", as in "times of day"
-	Fits    func(value string) bool // must hold for most filled cells
-	Usual   func(value string) bool // if set, a column with only such values, like "Full day", is not reported
-	Headers []string                // if any, the header must contain one of these, after Fold
-	Except  []string                // the header must contain none of these
-	// Tolerated says that a caller who cannot be asked gets only a warning, so that unattended imports go on.
-	Tolerated bool
+// Lacks names the columns of a schema that an unknown column could be, by what its cells hold.
+type Lacks struct {
+	Labels, Dates, Times, Amounts []string
+	// Harmless, if set, recognises further headers that cannot change what this import stores.
+	Harmless func(header string) bool
+	// NoDates and NoAmounts say that no further column of that sort could.
+	NoDates, NoAmounts bool
 }
+
+// These recognise the headers that are harmless in any import. A word that is missing here costs one question, whereas a list of the
+// headers that matter would let every missing word store a wrong result.
+var (
+	identifies = HasWord(list("id, guid, uuid, no, nr, number, ref, email, mail, phone, mobile, ssn, iban, zip, postcode, url, ip, gps, latitude, " +
+		"longitude, photo, company, organisation, organization, workspace, client, customer, group, tags, center, centre, year, zone, timezone, " +
+		"billable, method, source, kostenstelle, firma, telefon, 序号, 编号, 手机, 邮箱, 公司")...)
+	addedLater = HasWord(list("created, creation, updated, modified, edited, uploaded, synced, received, exported, imported, approved on, approved at, " +
+		"approval date, approval time, date approved, submitted, applied, requested on, request date, birth, birthday, dob, " +
+		"erstellt, geändert, geburt, creado, actualizado, nacimiento, 创建, 更新, 上传, 申请时间, 审批时间, 出生")...)
+
+	amountForm = regexp.MustCompile(`^[-+(]?\PL{0,2}\d[\d.,:' ]*(\PL{0,2}| ?\pL{1,7}\.?)$|^\p{Lu}{3} ?\d[\d.,' ]*$`)
+)
+
+const (
+	// fewValues is the most different values in an unknown column that is asked about. More are names or remarks.
+	fewValues = 12
+	// fewRows are too few to show that a column has the same value in every row of such files.
+	fewRows = 4
+	// judgedCells is how many filled cells of a column are sampled. That is enough to recognise a column, and keeps large files quick.
+	judgedCells = 200
+)
 
 // IsDate reports whether a cell holds a date, with or without a time.
 func IsDate(value string) bool {
@@ -42,7 +60,7 @@ func withoutOffset(value string) string {
 	return value
 }
 
-// OneOf returns a Lack.Fits for cells that hold one of the words, compared like Column.Values.
+// OneOf returns a test for cells that hold one of the words, compared like Column.Values.
 func OneOf(words ...string) func(string) bool {
 	values := bind(Column{Values: map[string][]string{"": words}}, 0).values
 	return func(value string) bool {
@@ -51,152 +69,115 @@ func OneOf(words ...string) func(string) bool {
 	}
 }
 
-// judgedCells is how many filled cells of a column are sampled. That is enough to recognise a column, and keeps large
-// files quick.
-const judgedCells = 200
+// saysNothing reports whether a cell is empty, or has only what reports write into empty cells, such as a dash or 0.00.
+func saysNothing(cell string) bool {
+	return strings.Trim(cell, "-–—0:.,$€£¥% ") == "" || noDateForm.MatchString(cell) || (cell[0] > '9' && isPlaceholder(cell))
+}
 
-// CheckUnused returns an *Error with the code UnusedColumn if an unused column looks like one that the import lacks. Its
-// one candidate is what to pass to Options.Map or Options.Ignore. A column is not lacking if the file has it, or if
-// Options.Map leaves it out.
-func (r *Reader) CheckUnused(ctx context.Context, lacks ...Lack) error {
-	lacks = slices.DeleteFunc(slices.Clone(lacks), func(l Lack) bool {
-		_, answered := r.opts.Map[l.Column]
-		return answered || r.Has(l.Column)
-	})
-	if len(lacks) == 0 || len(r.report.Ignored) == 0 {
-		return nil
+func (c *candidate) mostly(test func(string) bool) bool {
+	return 2*len(slices.DeleteFunc(slices.Clone(c.sample), test)) < len(c.sample)
+}
+
+// isHarmless reports whether a column that no sorter has recognised needs no question.
+func (r *Reader) isHarmless(c *candidate, lacks *Lacks) bool {
+	isWeekday := func(cell string) bool {
+		return weekdayNumbers[Fold(cell)] > 0 || (cell != "" && chineseWeekday.FindString(cell) == cell)
 	}
-	samples, err := r.sampleUnused(ctx)
-	if err != nil {
-		return err
+	switch {
+	case len(c.sample) == 0, r.compared[c.index], len(c.remembered) > 0:
+		return true
+	case describes(c.header), identifies(c.header), addedLater(c.header), lacks.Harmless != nil && lacks.Harmless(c.header):
+		return true
 	}
-	for _, l := range lacks {
-		examples, err := r.examples(ctx, samples, &l)
-		if err != nil {
-			return err
-		}
-		for i, example := range examples {
-			if example == "" || r.repeatsTime(i) {
-				continue
-			}
-			name := r.header.name(i)
-			e := errorf(UnusedColumn, "the column %q looks like %s, such as %q; read it with --map %q, or leave it out with --ignore %[1]q",
-				name, l.What, clip(example), l.Column+"="+name)
-			if end, paired := r.endBeside(l.Column, i, samples); paired {
-				e.Message = fmt.Sprintf("the columns %q and %q look like %s; read them with --map %q and --map %q, or leave them out with --ignore",
-					name, end.Header, l.What, l.Column+"="+name, end.Column+"="+end.Header)
-				samples[i] = nil
-				samples[i+1] = nil
-				examples[i+1] = ""
-			}
-			e.Value = clip(example)
-			if r.opts.AskValues || (!r.header.wasPassedOver(i) && (!l.Tolerated || r.asks())) {
-				return e.choose(l.Column, []string{name}).at(r.header.line)
-			}
-			r.report.Warn(Warning{Line: r.header.line, Code: UnusedColumn, Value: name, Message: e.Message})
+	return c.mostly(isWeekday) || c.countsRows() || r.repeatsColumn(c.index)
+}
+
+func (c *candidate) countsRows() bool {
+	for i, cell := range c.sample {
+		if number(cell) != i+1 {
+			return false
 		}
 	}
-	return nil
+	return len(c.sample) > 2 || Fold(c.header) == ""
 }
 
-// endBeside returns the unused column of times that follows the start of a break, because neither can be read alone.
-func (r *Reader) endBeside(column string, index int, samples [][]string) (end Match, found bool) {
-	if !strings.HasPrefix(column, "break_start") || index+1 == len(samples) || !slices.ContainsFunc(samples[index+1], IsTime) {
-		return end, false
-	}
-	return Match{Column: strings.Replace(column, "start", "end", 1), Header: r.header.name(index + 1)}, true
-}
-
-// clockIn returns the hour and minute of a cell, or "".
-func clockIn(fields []string, index int) string {
-	m, _ := parseMoment(withoutOffset(plainCell(fields, index)))
-	return m.clock[:min(len(m.clock), len("08:00"))]
-}
-
-// repeatsTime reports whether a column has the same times as one that is read, as "Clock Out Date/Time" has beside "Clock Out Time".
-func (r *Reader) repeatsTime(index int) bool {
+// repeatsColumn reports whether a column says the same as one that is read, as "Clock Out Date/Time" does beside "Clock Out Time".
+func (r *Reader) repeatsColumn(index int) bool {
 	sample := r.header.sample()
-	hasClock := slices.ContainsFunc(sample, func(fields []string) bool { return clockIn(fields, index) != "" })
-	return hasClock && slices.ContainsFunc(r.columns, func(c boundColumn) bool {
-		differs := func(fields []string) bool { return clockIn(fields, index) != clockIn(fields, c.index) }
-		return c.Type == Time && !slices.ContainsFunc(sample, differs)
+	return slices.ContainsFunc(r.columns, func(c boundColumn) bool {
+		return !slices.ContainsFunc(sample, func(fields []string) bool {
+			own := plainCell(fields, index)
+			other := plainCell(fields, c.index)
+			a, _ := parseMoment(withoutOffset(own))
+			b, _ := parseMoment(withoutOffset(other))
+			sameClock := a.clock != "" && b.clock != "" && a.clock[:len("08:00")] == b.clock[:len("08:00")]
+			sameDate := a.clock == "" && IsDate(own) && a.date == b.date && a.readings == b.readings
+			return own != other && !sameClock && !sameDate
+		})
 	})
 }
 
-// HasTimes reports whether most cells under a header have both a date and a time of day.
-func (r *Reader) HasTimes(column string) bool {
-	i, ok := r.index[column]
-	return ok && mostly(r.header.sample(), r.columns[i].index, func(text string) bool { return IsDate(text) && IsTime(text) })
-}
-
-// sampleUnused returns the first filled cells of each column that is neither read nor ignored on request.
-func (r *Reader) sampleUnused(ctx context.Context) ([][]string, error) {
-	samples := make([][]string, maxColumns)
-	unused := make([]bool, maxColumns)
-	for i := range unused {
-		unused[i] = !r.header.taken(i) && !r.header.ignores(i)
+// examineUnknown decides what to ask about a column that no sorter has recognised. It gives a column of a few values to the first
+// sorter, and makes a column of dates, times or amounts a doubt about each row that has something in it.
+func (r *Reader) examineUnknown(c *candidate, first *Sorter, lacks *Lacks) {
+	if r.isHarmless(c, lacks) {
+		return
 	}
-	err := r.each(ctx, func(rec record) error {
-		if r.checkShape(rec) == nil {
-			for i, field := range rec.fields[:min(len(rec.fields), maxColumns)] {
-				if unused[i] && len(samples[i]) < judgedCells && strings.Trim(field, "-–") != "" {
-					samples[i] = append(samples[i], unwrap(strings.TrimPrefix(field, dateMark)))
-				}
-			}
+	isCode := func(cell string) bool { return len(cell) == 1 }
+	var what string
+	var columns []string
+	switch {
+	case c.mostly(IsTime):
+		what = "times"
+		columns = slices.Concat(lacks.Times, lacks.Amounts)
+		if c.mostly(IsDate) {
+			columns = slices.Concat(lacks.Times, lacks.Dates)
 		}
-		return nil
-	})
-	return samples, err
+	case c.mostly(IsDate) && !lacks.NoDates:
+		what = "dates"
+		columns = lacks.Dates
+	case c.mostly(IsDate):
+	case c.mostly(amountForm.MatchString) && !c.mostly(isCode):
+		if !lacks.NoAmounts {
+			what = "amounts"
+			columns = lacks.Amounts
+		}
+	case first != nil && c.bySpelling != nil && len(c.kinds) <= fewValues && (len(c.kinds) > 1 || c.rows <= fewRows):
+		c.sorter = first
+		c.evidence = byShape
+		columns = lacks.Labels
+		if c.mostly(numeric) {
+			columns = lacks.Amounts
+		}
+		c.choices = r.columnChoices(c.index, columns)
+	}
+	if what != "" {
+		name := r.header.name(c.index)
+		r.unused = append(r.unused, unusedColumn{c.index, Finding{
+			Code: UnusedColumn, Column: name, Value: name, Choices: r.columnChoices(c.index, columns),
+			Message: fmt.Sprintf("the column %q is not read, but has %s such as %q", name, what, printable(c.sample[0])),
+		}})
+	}
 }
 
-// examples returns, for each column that looks like the lacking one, a value to quote in the error. If l.Usual is set, it
-// searches all rows for a value that is not usual, and a column without one gets "".
-func (r *Reader) examples(ctx context.Context, samples [][]string, l *Lack) ([]string, error) {
-	found := make([]string, len(samples))
-	var open []int // columns in which any row may have an unusual value
-	for i, values := range samples {
-		if found[i] = l.recognise(r.header.cell(i), values); found[i] != "" && l.Usual != nil {
-			found[i] = ""
-			open = append(open, i)
+// unusedColumn is a column of dates, times or amounts that nobody has explained.
+type unusedColumn struct {
+	index int
+	doubt Finding
+}
+
+// columnChoices returns the options that read a column as one of some that the file lacks, or leave it out.
+func (r *Reader) columnChoices(index int, columns []string) (choices []Choice) {
+	name := r.header.name(index)
+	for _, column := range columns {
+		if !r.Has(column) {
+			choices = append(choices, Choice{Name: column, Parameter: "map", Value: column + "=" + name, Effect: "read it as " + column})
 		}
 	}
-	if open == nil {
-		return found, nil
-	}
-	err := r.each(ctx, func(rec record) error {
-		if r.checkShape(rec) == nil {
-			for _, i := range open {
-				if i >= len(rec.fields) {
-					break
-				}
-				if value := unwrap(rec.fields[i]); found[i] == "" && l.Fits(value) && !l.Usual(value) {
-					found[i] = value
-				}
-			}
-		}
-		return nil
-	})
-	return found, err
+	return append(choices, Choice{Name: Ignore, Parameter: "ignore", Value: name, Effect: "the column makes no difference"})
 }
 
-// recognise returns a value that fits if the column looks like the lacking one, and otherwise "".
-func (l *Lack) recognise(header string, values []string) string {
-	if len(values) == 0 || (len(l.Headers) > 0 && !mentions(header, l.Headers)) || mentions(header, l.Except) {
-		return ""
-	}
-	fitting := slices.DeleteFunc(slices.Clone(values), func(v string) bool { return !l.Fits(v) })
-	if 2*len(fitting) <= len(values) {
-		return ""
-	}
-	return fitting[0]
-}
-
-func (h *header) cell(index int) string {
-	if index < len(h.cells) {
-		return h.cells[index]
-	}
-	return ""
-}
+func (h *header) cell(index int) string { return fieldAt(h.cells, index) }
 
 // name returns a column's header if that identifies it, and otherwise its position.
 func (h *header) name(index int) string {
@@ -206,7 +187,7 @@ func (h *header) name(index int) string {
 			return position(index)
 		}
 	}
-	return cell
+	return cmp.Or(cell, position(index))
 }
 
 func (h *header) ignores(index int) bool {

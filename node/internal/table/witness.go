@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -17,10 +18,19 @@ type Witness struct {
 	index  int
 }
 
-// Witnesses returns the columns whose headers fit, among those that are neither read nor left out on request.
-func (r *Reader) Witnesses(fits func(header string) bool) (found []Witness) {
+// Witnesses returns the Unused columns whose headers fit. The caller compares them, so Sort does not treat them as unknown.
+func (r *Reader) Witnesses(fits func(header string) bool) []Witness {
+	found := slices.DeleteFunc(r.Unused(), func(w Witness) bool { return !fits(w.Header) })
+	for _, w := range found {
+		r.compared[w.index] = true
+	}
+	return found
+}
+
+// Unused returns the columns with a header that are neither read nor left out on request.
+func (r *Reader) Unused() (found []Witness) {
 	for i, header := range r.header.cells {
-		if header != "" && !r.header.taken(i) && !r.header.ignores(i) && fits(header) {
+		if header != "" && !r.header.taken(i) && !r.header.ignores(i) {
 			found = append(found, Witness{header, i})
 		}
 	}
@@ -45,7 +55,7 @@ var (
 		"storniert, abgelehnt, gelöscht, cancelado, fecha de cancelación, 撤销, 取消")...)
 	saysOtherDate = HasWord(list("approv, genehmigt, aprobado, until, deadline, 截止")...)
 	// noDateForm matches the years that programs write in place of an empty date.
-	noDateForm = regexp.MustCompile(`\b(0001|1753|1899|1900|1970|9999)\b`)
+	noDateForm = regexp.MustCompile(`^(0001|1753|1899|1900|1970|9999)[-/.]\d\d?[-/.]|[-/. ](0001|1753|1899|1900|1970|9999)( |$)`)
 )
 
 // Withdrawals are the columns with the dates on which rows were cancelled.

@@ -25,13 +25,14 @@ const (
 // streams the XML itself, because the memory of a library that builds whole cells, rows and style tables cannot be
 // bounded.
 type workbook struct {
-	parts    archive
-	opts     Options
-	maxText  int64 // of the shared strings, of a sheet, and of the first rows of all sheets
-	sheets   []sheet
-	shared   sharedStrings
-	styles   []numberFormat
-	date1904 bool
+	parts      archive
+	opts       Options
+	maxText    int64 // of the shared strings, of a sheet, and of the first rows of all sheets
+	sheets     []sheet
+	shared     sharedStrings
+	styles     []numberFormat
+	date1904   bool
+	hiddenRows map[int]bool // of the sheet that was read last
 }
 
 type sheet struct {
@@ -64,11 +65,16 @@ func (r *Reader) openWorkbook(ctx context.Context, data string, schema Schema, o
 		return err
 	}
 	r.dates.serials.date1904 = w.date1904
-	r.header = findHeader(ctx, scanner{rest: text}, ",", schema, opts)
+	r.hidden = w.hiddenRows
+	if err := r.findHeader(ctx, scanner{rest: text}, ",", schema); err != nil {
+		return err
+	}
 	if r.header.err != nil {
 		r.header.err.Message += " (sheet " + strconv.Quote(chosen.name) + ")"
 	}
-	r.report = Report{Format: formatXLSX, Sheet: chosen.name, Sheets: w.sheetNames()}
+	r.report.Format = formatXLSX
+	r.report.Sheet = chosen.name
+	r.report.Sheets = w.sheetNames()
 	return nil
 }
 

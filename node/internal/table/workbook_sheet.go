@@ -6,6 +6,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"strconv"
 	"strings"
 )
 
@@ -25,6 +26,7 @@ type sheetReader struct {
 	out     boundedText
 
 	row, column int // of the current cell, from 1
+	isHidden    bool
 	kind        string
 	style       int
 	content     cellContent
@@ -35,6 +37,7 @@ type sheetReader struct {
 
 // text returns a sheet up to lastRow as CSV of at most limit bytes.
 func (w *workbook) text(ctx context.Context, s sheet, lastRow int, limit int64) (string, error) {
+	w.hiddenRows = make(map[int]bool)
 	r := sheetReader{workbook: w, lastRow: lastRow, out: boundedText{limit: limit}}
 	err := w.parts.walk(ctx, s.part, r.visit)
 	return r.out.String(), err
@@ -72,6 +75,7 @@ func (r *sheetReader) beginRow(tag xml.StartElement) error {
 	case row > r.lastRow:
 		return io.EOF
 	}
+	r.isHidden, _ = strconv.ParseBool(attribute(tag, "hidden")) // false if absent
 	r.row = row
 	r.column = 0
 	r.fields = 0
@@ -103,6 +107,9 @@ func (r *sheetReader) endCell() error {
 	case r.column <= r.fields:
 		return errors.New("the cells of a row are out of order")
 	case r.fields == 0:
+		if r.isHidden {
+			r.hiddenRows[r.row] = true
+		}
 		r.used++
 		if r.used > r.opts.MaxRows+headerLines {
 			return tooManyRows(r.opts.MaxRows)

@@ -102,7 +102,7 @@ func fileError(code table.Code, line int, format string, args ...any) error {
 
 // decode returns the file as UTF-8 with LF as its line end.
 func decode(file io.Reader) (string, error) {
-	raw, err := io.ReadAll(io.LimitReader(file, MaxBytes+1))
+	raw, err := io.ReadAll(io.LimitReader(table.Decoded(file, ""), MaxBytes+1))
 	if err != nil {
 		return "", err
 	}
@@ -113,11 +113,10 @@ func decode(file io.Reader) (string, error) {
 	text := lineEnds.Replace(string(raw))
 	// Line folding may split a multi-byte character, so the lines must be unfolded before the text is checked for valid
 	// UTF-8.
-	if utf8.ValidString(strings.NewReplacer("\n ", "", "\n\t", "").Replace(text)) && !strings.Contains(text, "\x00") {
-		return text, nil
+	if !utf8.ValidString(strings.NewReplacer("\n ", "", "\n\t", "").Replace(text)) || strings.Contains(text, "\x00") {
+		return "", fileError(table.UnknownEncoding, 1, "the calendar is not UTF-8; name its encoding, as in --encoding windows-1252")
 	}
-	text, _, err = table.ReadText(bytes.NewReader(raw), 0)
-	return lineEnds.Replace(text), err
+	return text, nil
 }
 
 // property is an unfolded content line. Its name is empty if the line is malformed.

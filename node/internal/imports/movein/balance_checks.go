@@ -33,18 +33,21 @@ type figure struct {
 
 func (b *balanceImport) findFigures(r *table.Reader) {
 	isRate := table.HasWord("rate", "per") // leave may be earned in days and kept in hours
-	for _, w := range r.Witnesses(func(header string) bool { return !isRate(header) }) {
+	for _, w := range r.Unused() {
 		m := b.kinds.measure(w.Header)
 		if m.column == "expires" {
 			m.column = expiredFigure // A column of dates would have been read.
 		}
-		if slices.Contains(figureNames, m.column) {
+		if m.column != "" || isRate(w.Header) {
+			r.Witnesses(table.OneOf(w.Header))
+		}
+		if slices.Contains(figureNames, m.column) && !isRate(w.Header) {
 			b.figures = append(b.figures, figure{w, m})
 		}
 	}
 }
 
-// compare completes a balance from the other figures that its row has for the same type of leave, and warns if they do not
+// compare completes a balance from the other figures that its row has for the same type of leave, and doubts it if they do not
 // lead to it.
 func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	var units []string
@@ -55,7 +58,7 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 			continue
 		}
 		if !ok {
-			b.warnOfUnreadable(row, o, f)
+			b.checkUnreadable(row, o, f)
 			continue
 		}
 		if unit == "" {
@@ -79,29 +82,28 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	for _, unit := range []string{"", cmp.Or(o.Unit, "days")} {
 		maps.Copy(figures, byUnit[unit])
 	}
-	b.addUp(row.Number, o, figures)
+	b.addUp(row, o, figures)
 }
 
-// warnOfUnreadable names a cell that is no number, if its figure would have changed the balance or the part of it that can expire.
-func (b *balanceImport) warnOfUnreadable(row *table.Row, o *change.OpeningBalance, f figure) {
+// checkUnreadable names a cell that is no number, if its figure would have changed the balance or the part of it that can expire.
+func (b *balanceImport) checkUnreadable(row *table.Row, o *change.OpeningBalance, f figure) {
 	matters := o.Carried > 0 || f.column == bookedFigure || f.column == pendingFigure
 	if text := f.In(row); matters && !isBlank(text) && !table.IsDate(text) {
-		b.warn(row.Number, "unreadable", fmt.Sprintf("%.64q under %.64q is not a number, so the balance is imported without that figure; "+
-			"correct the cell, and import the file again", text, f.Header))
+		b.ask(row, table.UnreadableValue, "%.64q under %.64q is not a number", text, f.Header)
 	}
 }
 
 // addUp finds out how a file arrives at a balance. Leave that is booked for later dates is added back if the balance has
 // deducted it, because Punchclock deducts it too once it is imported. Leave that was taken is deducted from the carried part,
 // which is spent first. Both happen only if the figures add up, because nothing else proves what they mean.
-func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[string]float64) {
+func (b *balanceImport) addUp(row *table.Row, o *change.OpeningBalance, figures map[string]float64) {
 	taken, hasTaken := figures[takenFigure]
 	booked := figures[bookedFigure]
 	ahead, found := deducted(o, figures, grantedIn(o, figures)...)
 	if !found && o.Allowance != nil {
 		if ahead, found = deducted(o, figures, *o.Allowance); found {
-			b.warn(line, "figures", fmt.Sprintf("the row's figures (%s) give its balance only if the allowance includes what was carried over, "+
-				"which would then be granted every year", listFigures(o, figures)))
+			b.ask(row, "allowance_carried", "the row's figures (%s) show that its allowance includes the carried leave", listFigures(o, figures))
+			o.Allowance = new(ledger.Round(*o.Allowance - o.Carried))
 		}
 	}
 	switch {
@@ -110,15 +112,22 @@ func (b *balanceImport) addUp(line int, o *change.OpeningBalance, figures map[st
 		o.Granted = o.Balance + ahead + taken + figures[expiredFigure] - figures[adjustedFigure] - o.Carried
 		o.Carried = ledger.Round(max(0, o.Carried-taken))
 	case hasTaken && grantedIn(o, figures) != nil:
-		b.warn(line, "figures", fmt.Sprintf("the balance of %.6g does not follow from the row's other figures (%s), and is imported as it stands",
-			o.Balance, listFigures(o, figures)))
-	case taken > 0 && o.Carried > 0:
-		b.warn(line, "carried", fmt.Sprintf("all of the %.6g carried over can still expire, although %.6g were taken; "+
-			"write only what is left of the carried leave", o.Carried, taken))
-	case booked > 0:
-		b.warn(line, "booked", fmt.Sprintf("the row does not show whether its balance has deducted the %.6g booked; "+
-			"if it has, add them back, because booked leave is deducted when it is imported", booked))
+		b.ask(row, table.OtherFigures, "the balance of %.6g does not follow from the row's other figures (%s)", o.Balance, listFigures(o, figures))
 	}
+	const mayBeSpent = "the row does not show whether the %.6g carried over are what is left after the %.6g taken"
+	if !found && taken > 0 && o.Carried > 0 && b.ask(row, table.CarriedTaken, mayBeSpent, o.Carried, taken) == "spent" {
+		o.Carried = ledger.Round(max(0, o.Carried-taken))
+	}
+	if !found && booked > 0 && b.ask(row, table.BookedLeave, "the row does not show whether its balance has deducted the %.6g booked", booked) == "deducted" {
+		o.Booked = booked
+	}
+}
+
+// ask adds a finding to a row, and returns its answer.
+func (b *balanceImport) ask(row *table.Row, code table.Code, format string, args ...any) string {
+	f := table.Found(code, format, args...)
+	row.Doubts = append(row.Doubts, f)
+	return b.answers.Answer(f)
 }
 
 // grantedIn returns the amounts of leave that a row may have started from.

@@ -2,7 +2,6 @@ package movein
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -105,7 +104,7 @@ func (kinds leaveKinds) measure(header string) (m measured) {
 var balanceColumns = []string{"balance", "allowance", "carried", "expires"}
 
 func (b *balanceImport) schema() table.Schema {
-	return table.Schema{Reshape: b.reshape, Check: needPerson, Columns: append(slices.Clip(personColumns),
+	return table.Schema{Name: "balances", Reshape: b.reshape, Check: needPerson, Columns: append(slices.Clip(personColumns),
 		kindColumn, table.Column{Name: "balance", Required: true}, table.Column{Name: "allowance"}, table.Column{Name: "carried"},
 		column("expires", table.EndDate, "", ""), column("unit", table.Text, "units, einheit, unidad, 单位", "unit of measure, uom, time unit, unit type, maßeinheit, unidad de medida"),
 		column("date", table.Date, "as of, as at, as of date, balance date, stichtag, stand, 截至日期", "datum, fecha, 日期"),
@@ -113,7 +112,8 @@ func (b *balanceImport) schema() table.Schema {
 }
 
 // reshape implements table.Reshaper. It makes a row for each person and type of leave.
-func (b *balanceImport) reshape(lines []table.Line, emit func(table.Line) bool) *table.Error {
+func (b *balanceImport) reshape(lines []table.Line, opts *table.Options, emit func(table.Line) bool) *table.Error {
+	b.chosen = opts
 	for i, l := range lines[:min(len(lines), searchedLines)] {
 		isPerson := func(cell string) bool { return isPersonHeader(cell) || b.mappedTo(cell) != "" }
 		if !slices.ContainsFunc(l.Cells, isPerson) {
@@ -134,7 +134,7 @@ func (b *balanceImport) reshape(lines []table.Line, emit func(table.Line) bool) 
 
 // mappedTo returns the column for which the options name a header, or "".
 func (b *balanceImport) mappedTo(header string) string {
-	for column, mapped := range b.Options.Map {
+	for column, mapped := range b.chosen.Map {
 		if mapped != "" && table.Fold(mapped) == table.Fold(header) {
 			return column
 		}
@@ -154,14 +154,14 @@ type balanceLayout struct {
 func (b *balanceImport) layOut(header table.Line, body []table.Line) (*balanceLayout, *table.Error) {
 	l := &balanceLayout{columns: make(map[[2]string]measured), names: make(map[string]string)}
 	l.typed = slices.ContainsFunc(header.Cells, func(cell string) bool { return isKindHeader(cell) || b.mappedTo(cell) == "kind" })
-	ignored := oneOf(b.Options.Ignore...)
+	ignored := oneOf(b.chosen.Ignore...)
 	all := make([]measured, len(header.Cells))
 	for i, cell := range header.Cells {
 		m := b.kinds.measure(cell)
 		if m.column == "expires" && hasAmounts(body, i) {
 			m.column = expiredFigure
 		}
-		if _, mapped := b.Options.Map[m.column]; mapped || ignored(cell) || b.mappedTo(cell) != "" {
+		if _, mapped := b.chosen.Map[m.column]; mapped || ignored(cell) || b.mappedTo(cell) != "" {
 			m.column = b.mappedTo(cell)
 		}
 		if l.typed {
@@ -182,10 +182,10 @@ func (b *balanceImport) layOut(header table.Line, body []table.Line) (*balanceLa
 		if other, twice := l.columns[key]; twice {
 			both := cellsAt(header, []int{other.index, m.index})
 			return nil, &table.Error{Code: table.AmbiguousColumn, Line: header.Number, Column: m.column, Candidates: both,
-				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; leave the wrong one out, as in --ignore %.64[1]q", both[0], both[1], m.column)}
+				Message: fmt.Sprintf("the columns %.64q and %.64q could each be %s; choose one, as in --map %[4]q", both[0], both[1], m.column, m.column+"="+both[1])}
 		}
 		l.columns[key] = m
-		l.names[m.column] = cmp.Or(b.Options.Map[m.column], m.column)
+		l.names[m.column] = cmp.Or(b.chosen.Map[m.column], m.column)
 	}
 	return l, nil
 }
@@ -243,15 +243,9 @@ func (l *balanceLayout) value(line table.Line, kind, column string) string {
 	return text
 }
 
-// HasBalances reports whether another import's report or error shows an unused column that Import.Balances would read.
-func HasBalances(report *table.Report, err error) bool {
-	var unused []string
-	if report != nil {
-		unused = report.Ignored
-	} else if stop, ok := errors.AsType[*table.Error](err); ok {
-		unused = stop.Candidates
-	}
-	return slices.ContainsFunc(unused, func(header string) bool {
+// HasBalances reports whether another import's report shows an unused column that Import.Balances would read.
+func HasBalances(report *table.Report) bool {
+	return report != nil && slices.ContainsFunc(report.Ignored, func(header string) bool {
 		return leaveKinds{"leave"}.measure(header).column == "balance"
 	})
 }

@@ -9,7 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
@@ -27,30 +29,27 @@ type balanceImport struct {
 	kinds   leaveKinds
 	typed   bool // as in balanceLayout
 	figures []figure
-}
-
-type balanceRow struct {
-	change.OpeningBalance
-	line int
+	answers *table.Findings
+	chosen  *table.Options // with what the company remembers
 }
 
 // Balances imports opening balances of leave, with the allowances if the file has them. A row is about one type of leave,
 // or has columns for each type.
-func (in *Import) Balances(ctx context.Context, file io.Reader) (_ Result, err error) {
+func (in *Import) Balances(ctx context.Context, file io.Reader) (_ rosterfile.Result, err error) {
 	if err := in.prepare(ctx); err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
 	b := &balanceImport{Import: in}
 	if b.kinds, err = in.Roster.Store.LeaveKinds(ctx, in.Roster.Change.Company); err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
-	r, err := table.Open(ctx, file, b.schema(), in.Options)
+	r, err := in.open(ctx, file, b.schema())
 	if err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
 	// Today would be a bad default: importing the file again next week would forget this week's leave.
 	if !r.Has("date") && in.Date == 0 {
-		return Result{}, &table.Error{Code: needsDate, Message: fmt.Sprintf(
+		return rosterfile.Result{}, &table.Error{Code: needsDate, Message: fmt.Sprintf(
 			"the file does not say on which date the balances apply; add --date, such as %s for today, or the last day of a year for what is left of it", in.Roster.Change.Today)}
 	}
 	sorter := table.Sorter{Topic: kindTopic, What: "the type of leave", Column: "kind", Single: true, Know: b.kinds.find}
@@ -58,51 +57,38 @@ func (in *Import) Balances(ctx context.Context, file io.Reader) (_ Result, err e
 		sorter.Meanings = append(sorter.Meanings, table.Meaning{Name: kind})
 	}
 	sorter.Meanings = append(sorter.Meanings, table.Meaning{Name: skipRow})
-	if err := r.Sort(ctx, sorter); err != nil {
-		return Result{}, err
-	}
 	b.findFigures(r)
-	list := b.readAll(r)
-	return in.finish(ctx, r, func() error { return b.save(ctx, list) })
-}
-
-// readAll refuses all rows about the same account, because a file with several years does not say which one counts.
-func (b *balanceImport) readAll(r *table.Reader) (list []balanceRow) {
-	counts := make(map[[2]string]int)
-	for row := range rows(r) {
-		o, err := b.read(row)
-		switch {
-		case row.Err == nil && isBlank(row.Field("balance")+row.Field("allowance")+row.Field("carried")):
-			b.skip(row.Number, "without a balance")
-		case row.Means(kindTopic) == skipRow:
-			b.skip(row.Number, strconv.Quote(row.Field("kind")))
-		case err != nil:
-			b.tally.Refuse(row.Number, err)
-		default:
-			list = append(list, balanceRow{o, row.Number})
-			counts[[2]string{o.Employee, o.Kind}]++
-		}
+	b.answers = &r.Report().Findings
+	lacks := table.Lacks{Labels: words("unit"), Dates: words("date, expires"), Amounts: words("allowance, carried"), Harmless: aboutPerson}
+	if err := r.Sort(ctx, lacks, sorter); err != nil {
+		return rosterfile.Result{}, err
 	}
-	var single []balanceRow
-	for _, row := range list {
-		if counts[[2]string{row.Employee, row.Kind}] > 1 {
-			b.tally.Refuse(row.line, fault(table.RepeatedEntry, "kind", row.Kind, "has several balances for "+row.Employee+"; keep one"))
-		} else {
-			single = append(single, row)
-		}
+	key := func(o *change.OpeningBalance) string { return o.Employee + " " + o.Kind }
+	disagree := func(o, _ *change.OpeningBalance) error {
+		return fault(table.RepeatedEntry, "kind", o.Kind, "has several balances for "+o.Employee+"; keep one")
 	}
-	return single
+	return rosterfile.Run(ctx, in.Roster, rosterfile.Job[change.OpeningBalance]{
+		Kind: "balances", File: r, Items: itemsOf(r, b.read, key, disagree), Change: rosterfile.As[change.OpeningBalances], Describe: describeBalance,
+		Subject: func(o *change.OpeningBalance) (string, attendance.Date) { return o.Employee, o.Date },
+	})
 }
 
 func (b *balanceImport) read(row *table.Row) (o change.OpeningBalance, err error) {
-	if o.Employee, err = b.person(row); err != nil {
-		return o, err
-	}
+	o.Employee, err = b.person(row)
 	o.Kind = row.Means(kindTopic)
-	if o.Kind == "" {
+	o.Date = b.Date
+	switch {
+	case row.Err == nil && isBlank(row.Field("balance")+row.Field("allowance")+row.Field("carried")):
+		row.Doubts = nil
+		return o, table.Skipping("skipped: without a balance")
+	case o.Kind == skipRow:
+		row.Doubts = nil
+		return o, table.Skipping("skipped: " + strconv.Quote(row.Field("kind")))
+	case err != nil:
+		return o, err
+	case o.Kind == "":
 		return o, fault(badValue, "kind", row.Field("kind"), "is not among the types of leave ("+strings.Join(b.kinds, ", ")+"); explain it with --means")
 	}
-	o.Date = b.Date
 	if text := row.Field("date"); text != "" || o.Date == 0 {
 		if o.Date, err = parseDate("date", text); err != nil {
 			return o, err
@@ -111,9 +97,7 @@ func (b *balanceImport) read(row *table.Row) (o change.OpeningBalance, err error
 	if err := readAmounts(row, &o); err != nil {
 		return o, err
 	}
-	if o.Kind != skipRow {
-		b.compare(row, &o)
-	}
+	b.compare(row, &o)
 	if text := row.Field("expires"); !isBlank(text) && (o.Carried != 0 || !row.Has("carried")) {
 		o.Expires, err = parseDate("expires", text)
 	}
@@ -167,18 +151,8 @@ func parseAmount(text string) (n float64, unit string, ok bool) {
 	return n, unit, ok
 }
 
-func (b *balanceImport) save(ctx context.Context, all []balanceRow) error {
-	loop := newLoop(b.Import, func(rows []*balanceRow) change.Change {
-		var list change.OpeningBalances
-		for _, row := range rows {
-			list = append(list, row.OpeningBalance)
-		}
-		return list
-	}, (*balanceRow).describe)
-	return saveAll(ctx, loop, all, func(row *balanceRow) int { return row.line })
-}
-
-func (r *balanceRow) describe() string {
+func describeBalance(entries []change.OpeningBalance) string {
+	r := &entries[0]
 	text := fmt.Sprintf("%s %q %s on %s", r.Employee, r.Kind, strings.TrimSpace(fmt.Sprintf("%.6g %s", r.Balance, r.Unit)), r.Date)
 	if r.Booked != 0 {
 		text += fmt.Sprintf(", after %.6g booked for later dates", r.Booked)

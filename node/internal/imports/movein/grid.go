@@ -42,7 +42,7 @@ var dayParts = map[string]func(string) bool{
 	"Break":   oneOf(headers(breakColumn)...),
 	"Job":     oneOf(headers(jobColumn)...),
 	"Site":    oneOf(headers(siteColumn)...),
-	"Hours":   oneOf(words("hours, hrs, h, stunden, std, horas, 工时")...),
+	"Hours":   oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
 }
 
 // splitHeading splits a cell such as "Mon start" into its day and its part, either of which may be empty.
@@ -194,7 +194,7 @@ func (d gridDay) first() int {
 }
 
 // reshape implements table.Reshaper. The receiver is a copy, because each sheet of a workbook is tried.
-func (g grid) reshape(lines []table.Line, emit func(table.Line) bool) *table.Error {
+func (g grid) reshape(lines []table.Line, _ *table.Options, emit func(table.Line) bool) *table.Error {
 	if slices.ContainsFunc(lines[:min(len(lines), searchedLines)], isListHeader) {
 		return nil
 	}

@@ -1,5 +1,5 @@
 // Package movein imports the rota, the leave balances and the wage rates of a company that comes from spreadsheets or another program. It
-// translates their files into batches for package change, and reports like the imports of package roster. It decides
+// translates their files into batches for package change, which rosterfile.Run stores. It decides
 // nothing about rights, and stores nothing itself.
 package movein
 
@@ -8,18 +8,15 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"iter"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 const (
@@ -29,8 +26,6 @@ const (
 	maxRows  = 100_000
 	// searchedLines is how far a wide table's heading is looked for.
 	searchedLines = 100
-	// previewRows is how many rows a dry run shows.
-	previewRows = 5
 )
 
 // The faults of these files, besides those of any table.
@@ -55,22 +50,12 @@ type Import struct {
 	// Date is the first date of a rota, or the date of balances or rates, where the file does not say.
 	Date attendance.Date
 
-	people  *names.Index
-	tally   tally.Tally
-	drafted bool // the last batch was stored as drafts
-	// private says that answers about the file are not remembered, because managers can read remembered answers.
-	private bool
+	people *names.Index
+	ids    *table.IDs
 }
 
 // Method is Import.Shifts, Import.Balances or Import.Wages.
-type Method func(*Import, context.Context, io.Reader) (Result, error)
-
-// Result accounts for the rows of a file.
-type Result struct {
-	rosterfile.Result
-	// SavedAs is Drafts or Published for a rota with readable rows.
-	SavedAs string
-}
+type Method func(*Import, context.Context, io.Reader) (rosterfile.Result, error)
 
 // The ways in which a rota is stored.
 const (
@@ -120,8 +105,6 @@ func needPerson(has func(string) bool) error {
 // prepare reads what all imports need before they open their file.
 func (in *Import) prepare(ctx context.Context) (err error) {
 	company := in.Roster.Change.Company
-	in.tally = tally.Tally{Unit: "line", DryRun: in.Roster.Change.DryRun}
-	in.Options.Ask = in.Options.Ask || in.Roster.Change.DryRun
 	in.Options.MaxBytes = cmp.Or(in.Options.MaxBytes, maxBytes)
 	in.Options.MaxRows = cmp.Or(in.Options.MaxRows, maxRows)
 	if in.people, err = in.Roster.Store.Everyone(ctx, company); err != nil {
@@ -131,16 +114,18 @@ func (in *Import) prepare(ctx context.Context) (err error) {
 	return err
 }
 
-// rows visits all rows of a table.
-func rows(r *table.Reader) func(func(*table.Row) bool) {
-	return func(yield func(*table.Row) bool) {
-		for r.Rewind(); ; {
-			row, err := r.Next()
-			if err != nil || !yield(&row) {
-				return
-			}
-		}
+// open opens a file, after prepare.
+func (in *Import) open(ctx context.Context, file io.Reader, schema table.Schema) (*table.Reader, error) {
+	r, err := table.Open(ctx, file, schema, in.Options)
+	if err != nil {
+		return nil, err
 	}
+	column := "employee"
+	if !r.Has(column) {
+		column = "id"
+	}
+	in.ids, err = in.Roster.IDs(ctx, r, column, in.people)
+	return r, err
 }
 
 func fault(code table.Code, column, value string, reason any) error {
@@ -148,14 +133,16 @@ func fault(code table.Code, column, value string, reason any) error {
 	return &table.Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %v", column, value, reason)}
 }
 
-// person returns the id of a row's person, who must be in the roster.
+// person returns the id of a row's person, who must be in the roster. It adds any doubt about that to the row.
 func (in *Import) person(row *table.Row) (string, error) {
 	if row.Err != nil {
 		return "", row.Err
 	}
 	name := table.JoinName(row.Field("name"), row.Field("first_name"), row.Field("last_name"))
 	number := row.Field("id")
-	text := cmp.Or(row.Field("employee"), number, name)
+	matched, found := in.ids.Match(cmp.Or(row.Field("employee"), number), name)
+	row.Doubts = append(row.Doubts, found...)
+	text := cmp.Or(matched, name)
 	id, err := in.people.Find(text)
 	if err != nil {
 		return "", fault(table.UnknownPerson, "employee", text, err)
@@ -166,6 +153,28 @@ func (in *Import) person(row *table.Row) (string, error) {
 	return id, nil
 }
 
+// itemsOf reads each row as an item with one entry. key names what an entry is about, and the rows with one key are all refused
+// unless they agree, because nothing says which of them counts.
+func itemsOf[T any](r *table.Reader, read func(*table.Row) (T, error), key func(*T) string, disagree func(a, b *T) error) iter.Seq[rosterfile.Item[T]] {
+	var items []rosterfile.Item[T]
+	last := make(map[string]*T)
+	disputes := make(map[string]error)
+	for row := range r.Rows {
+		entry, err := read(row)
+		items = append(items, rosterfile.Item[T]{Lines: []int{row.Number}, Entries: []T{entry}, Err: err, Findings: row.Doubts})
+		if k := key(&entry); err == nil && !slices.ContainsFunc(row.Doubts, r.Report().Stops) {
+			if last[k] != nil {
+				disputes[k] = cmp.Or(disputes[k], disagree(last[k], &entry))
+			}
+			last[k] = &entry
+		}
+	}
+	for i := range items {
+		items[i].Err = cmp.Or(items[i].Err, disputes[key(&items[i].Entries[0])])
+	}
+	return slices.Values(items)
+}
+
 func parseDate(column, text string) (attendance.Date, error) {
 	date, err := attendance.ParseDate(text[:min(len(text), len(time.DateOnly))])
 	if err != nil || date <= attendance.MinDate {
@@ -174,76 +183,5 @@ func parseDate(column, text string) (attendance.Date, error) {
 	return date, nil
 }
 
-func (in *Import) skip(line int, why string) { in.tally.Skip(line, fmt.Errorf("skipped: %s", why)) }
-
-func (in *Import) warn(line int, field, detail string) {
-	in.tally.Warn(tally.Warning{Line: line, Code: table.Code(field), Message: detail})
-}
-
-// newLoop returns a loop that stores each batch as one change.
-func newLoop[T any](in *Import, toChange func([]T) change.Change, describe func(T) string) *tally.Loop[T] {
-	return &tally.Loop[T]{
-		Tally:    &in.tally,
-		Describe: func(entries []T) string { return describe(entries[0]) },
-		Save: func(ctx context.Context, entries []T) ([]roster.Outcome, error) {
-			plan, err := in.apply(ctx, toChange(entries))
-			if err != nil {
-				return nil, err
-			}
-			in.drafted = plan.Drafted
-			return plan.Outcomes, nil
-		},
-		Stored: func(item tally.Item[T], o roster.Outcome) {
-			for _, line := range item.Lines {
-				if o.Warning != "" {
-					in.tally.Warn(tally.DoubtOf(o, line, describe(item.Entries[0])))
-				}
-			}
-		},
-	}
-}
-
-// saveAll stores rows that are one entry each.
-func saveAll[T any](ctx context.Context, loop *tally.Loop[*T], all []T, line func(*T) int) error {
-	for i := range all {
-		if loop.IsFull() {
-			if err := loop.Flush(ctx); err != nil {
-				return err
-			}
-		}
-		loop.Add(tally.Item[*T]{Lines: []int{line(&all[i])}, Entries: []*T{&all[i]}})
-	}
-	return loop.Flush(ctx)
-}
-
-func (in *Import) apply(ctx context.Context, c change.Change) (*change.Plan, error) {
-	plan, err := in.Roster.Apply(ctx, in.Roster.Change, c)
-	if err != nil {
-		return nil, fmt.Errorf("only a part of the file may be imported; import it again: %w", err)
-	}
-	return plan, nil
-}
-
-// finish calls save unless the whole file seems wrong, remembers the user's answers, and completes the result.
-func (in *Import) finish(ctx context.Context, r *table.Reader, save func() error) (_ Result, err error) {
-	if in.tally.IsHopeless() {
-		err = punch.Errorf(punch.TooLarge, "nothing was imported after %d refusals; correct them and import the file again", table.MaxRefused)
-	} else {
-		err = save()
-	}
-	if in.Roster.Change.DryRun {
-		r.AddPreview(previewRows)
-	} else if err == nil && !in.private && len(r.Learned()) > 0 {
-		_, err = in.apply(ctx, change.ImportAnswers{Answers: r.Learned()})
-	}
-	return Result{Result: in.result(r.Report())}, err
-}
-
-func (in *Import) result(report *table.Report) rosterfile.Result {
-	r := rosterfile.ResultOf(&in.tally)
-	r.Report = report
-	if r.Created+r.Changed+r.Unchanged == 0 {
-		r.Refused = r.Refused[:min(len(r.Refused), table.MaxRefused)]
-	}
-	return r
-}
+// aboutPerson recognises the columns that reports repeat from a personnel file.
+var aboutPerson = table.HasWord(words("hire, hired, joined, joining, employment, job, location, site, office, branch, country, state, fte, eintritt, 入职")...)

@@ -55,8 +55,8 @@ func shiftSchema(reshape table.Reshaper) table.Schema {
 	name := column("shift_name", table.Text, "", "shift, schicht, dienst, turno, 班次") // read only to tell work from other rows
 	name.When = func(has func(string) bool) bool { return !has("shift") }
 	return table.Schema{
-		Reshape: reshape,
-		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn, endDateColumn,
+		Name: "shifts", Reshape: reshape,
+		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn, endDateColumn, table.TotalColumn,
 			column("break_start", table.Time, "lunch start, meal start, pausenbeginn, pause von, inicio de descanso, 休息开始, 午休开始", ""),
 			column("break_end", table.Time, "lunch end, meal end, pausenende, pause bis, fin de descanso, 休息结束, 午休结束", "")),
 		Check: func(has func(string) bool) error {
@@ -117,7 +117,7 @@ func nameSorter() table.Sorter {
 		"regular, normal, standard, office, früh, frühschicht, spät, spätschicht, nacht, nachtschicht, tagschicht, mañana, tarde, noche, " +
 		"早班, 中班, 晚班, 夜班, 白班")...)
 	return table.Sorter{
-		Topic: nameTopic, Column: "shift_name", What: "which rows are work", Usual: asWork, Bound: true, Doubt: table.DoubtSuggestive,
+		Topic: nameTopic, Column: "shift_name", What: "which rows are work", Usual: asWork, Bound: true,
 		Meanings: []table.Meaning{{Name: asWork}, {Name: standby, Words: standbyWords}, {Name: skipRow}},
 		Applies:  func(*table.Row) bool { return false }, // many shifts have no name
 		Know: func(value string) string {
@@ -144,7 +144,7 @@ func nameSorter() table.Sorter {
 // ask settles the columns that could change a shift and that the schema does not read.
 func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	sorters := []table.Sorter{{
-		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow, Doubt: table.DoubtOutliers,
+		Topic: statusTopic, What: "which rows are shifts", Usual: "import", Opposite: skipRow,
 		Headers: words("status, state, type, art, typ, estado, tipo, 状态, 类型"),
 		Meanings: []table.Meaning{
 			{Name: "import", Words: words("shift, work, regular, scheduled, planned, published, confirmed, approved, active, geplant, confirmado, 已发布, 正常")},
@@ -163,12 +163,9 @@ func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	if jobs := jobsOf(s.times.workplace); jobs != nil {
 		sorters = append(sorters, table.Sorter{Topic: "job", What: "the job of a shift", Single: true, Meanings: jobs, Headers: headers(jobColumn)})
 	}
-	isClock := func(value string) bool { return table.IsTime(value) && !table.IsDate(value) }
-	err := r.CheckUnused(ctx,
-		table.Lack{Column: "break_start", What: "times of a break or of a second shift, which needs its own row", Fits: isClock, Headers: words("start, begin, inicio, 2")},
-		table.Lack{Column: "break_length", What: "breaks", Fits: beginsWithDigit, Headers: words("break, lunch, meal, pause, descanso, 休息, 午休")})
-	if err != nil {
-		return err
-	}
-	return r.Sort(ctx, sorters...)
+	isMoney := table.HasWord(words("wage, wages, rate, pay, cost, costs, colour, color, area")...)
+	return r.Sort(ctx, table.Lacks{
+		Times: words("break_start, break_end"), Dates: words("date, end_date"), Amounts: words("break_length, total"),
+		Harmless: func(header string) bool { return aboutPerson(header) || isMoney(header) },
+	}, sorters...)
 }

@@ -13,8 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
-	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
@@ -32,7 +31,7 @@ type shiftImport struct {
 	dates       map[change.DayKey]*plannedDate
 	// hasWork is set by a working shift or a day off. A file without either lists only who is on call, and adds to the rota.
 	hasWork bool
-	savedAs string
+	leftOut []rosterfile.Item[*plannedDate]
 }
 
 // plannedDate collects the rows about one person's date. They are stored or refused together, because they replace all of
@@ -43,60 +42,84 @@ type plannedDate struct {
 	lines     []int
 	emptyLine int
 	badLine   int
+	findings  []table.Finding
 	noBreak   bool // a row states a break of zero length
 }
 
 // Shifts imports a rota that has a row for each shift, or people down and dates across.
-func (in *Import) Shifts(ctx context.Context, file io.Reader) (Result, error) {
+func (in *Import) Shifts(ctx context.Context, file io.Reader) (rosterfile.Result, error) {
 	if err := in.prepare(ctx); err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
 	versions, err := in.Roster.Store.Settings(ctx, in.Roster.Change.Company)
 	if err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
 	g := grid{people: in.people, from: in.Date, today: in.Roster.Change.Today}
-	r, err := table.Open(ctx, file, shiftSchema(g.reshape), in.Options)
+	r, err := in.open(ctx, file, shiftSchema(g.reshape))
 	if err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
 
-	s := &shiftImport{Import: in, breakHeader: headerOf(r, "break_length"), dates: make(map[change.DayKey]*plannedDate)}
+	s := &shiftImport{Import: in, breakHeader: r.Header("break_length"), dates: make(map[change.DayKey]*plannedDate)}
 	s.withdrawals = r.Withdrawals()
 	s.hours.lengths = r.Lengths()
 	s.times.workplace = versions[len(versions)-1].Workplace
-	var sample table.LengthSample
-	for row := range rows(r) {
+	var sample table.Sample
+	for row := range r.Rows {
 		s.times.observe(timesOf(row))
-		if !sample.Full() {
+		if !sample.IsFull() {
 			shifts, _ := s.times.read(timesOf(row), "") // A row that cannot be read has no length.
-			sample.Add(row, hoursOf(shifts).whole.Hours())
+			sample.Add(row, hoursOf(shifts).whole)
 		}
 	}
-	s.hours.lengths.Guess(r, &sample)
+	s.hours.lengths.Choose(r, sample)
+	s.hours.answers = &r.Report().Findings
 	if err := s.ask(ctx, r); err != nil {
-		return Result{}, err
+		return rosterfile.Result{}, err
 	}
-	for row := range rows(r) {
-		s.hours.moveTo(row.Number, in)
-		if err := s.take(row); err != nil {
-			in.tally.Refuse(row.Number, err)
-			s.hours.partial = true
+	for row := range r.Rows {
+		s.hours.moveTo(row.Number)
+		if day, err := s.take(row); err != nil {
+			s.leaveOut(row, day, err)
 		}
 	}
-	s.hours.moveTo(0, in)
-	result, err := in.finish(ctx, r, func() error { return s.save(ctx) })
-	result.SavedAs = s.savedAs
+	s.hours.moveTo(0)
+
+	savedAs := ""
+	result, err := rosterfile.Run(ctx, in.Roster, rosterfile.Job[*plannedDate]{
+		Kind: "shifts", File: r, Items: s.items, Change: s.change,
+		Subject:  func(day **plannedDate) (string, attendance.Date) { return (*day).Employee, (*day).Date },
+		Describe: func(days []*plannedDate) string { return s.describe(days[0]) },
+		Splits:   func(first, next **plannedDate) bool { return (*first).Date/batchDates != (*next).Date/batchDates },
+		Stored: func(_ []*plannedDate, plan *change.Plan) {
+			savedAs = Published
+			if plan.Drafted {
+				savedAs = Drafts
+			}
+		},
+	})
+	result.SavedAs = savedAs
 	return result, err
 }
 
-func headerOf(r *table.Reader, column string) string {
-	for _, m := range r.Report().Columns {
-		if m.Column == column {
-			return m.Header
+// leaveOut accounts for a row that adds nothing to its date, which is nil if it is unknown. The date's other rows share the doubts
+// of a row that may be wrong only because of those.
+func (s *shiftImport) leaveOut(row *table.Row, day *plannedDate, cause error) {
+	s.hours.partial = true
+	item := rosterfile.Item[*plannedDate]{Lines: []int{row.Number}, Err: cause}
+	if day != nil {
+		item.Entries = []*plannedDate{day}
+	}
+	if !table.IsSkipping(cause) {
+		item.Findings = row.Doubts
+		if day != nil && slices.ContainsFunc(row.Doubts, s.hours.answers.Stops) {
+			day.badLine = 0
+			day.findings = append(day.findings, table.Found(table.Dependent, "its date also has a shift in line %d, which is not imported", row.Number))
+			day.findings[len(day.findings)-1].Value = strconv.Itoa(row.Number)
 		}
 	}
-	return ""
+	s.leftOut = append(s.leftOut, item)
 }
 
 // cutDate splits a value of the type table.Time into its date, if it has one, and the rest.
@@ -125,49 +148,48 @@ func timesOf(row *table.Row) string {
 }
 
 // take adds a row to its date. An empty cell of a grid is not counted, and its line may be the title of a team.
-func (s *shiftImport) take(row *table.Row) error {
+func (s *shiftImport) take(row *table.Row) (*plannedDate, error) {
+	day, err := s.dateOf(row)
 	for _, topic := range []string{statusTopic, cellTopic, nameTopic} {
 		if meaning, value := row.MeansBy(topic); meaning == skipRow && row.Err == nil {
-			s.skip(row.Number, strconv.Quote(value))
-			s.hours.partial = true
-			return nil
+			return day, table.Skipping("skipped: " + strconv.Quote(value))
 		}
 	}
 	if err := s.withdrawals.Check(row); err != nil && row.Err == nil {
-		return err
+		return day, err
 	}
 	text := timesOf(row)
 	meaning := row.Means(cellTopic)
-	day, err := s.dateOf(row)
 	switch {
 	case text == "" && meaning != dayOff && row.Err == nil:
 		if !row.Has("shift") {
-			return fault(badTimes, "shift", row.Field("shift_name"), errNoTimes)
+			return day, fault(badTimes, "shift", row.Field("shift_name"), errNoTimes)
 		}
 		if day != nil {
 			day.emptyLine = row.Number
 		}
-		return nil
+		return day, nil
 	case err != nil:
-		return err
+		return day, err
 	case meaning == dayOff || (!row.Has("shift") && isOff(text)):
 		day.Off = true
 		s.hasWork = true
 	default:
-		shifts, err := s.shiftsOf(row, day.Date, text, meaning)
+		shifts, err := s.shiftsOf(row, day, text, meaning)
 		if err == nil && continuesNight(day.shifts, &shifts[0]) {
 			err = fault(badTimes, "shift", text, errNextDate)
 		}
 		if err != nil {
 			day.badLine = row.Number
-			return err
+			return day, err
 		}
 		day.shifts = append(day.shifts, shifts...)
 		length, stated := table.BreakLength(row.Field("break_length"), s.breakHeader)
 		day.noBreak = day.noBreak || (stated && length == 0 && !isBlank(row.Field("break_length")))
 	}
 	day.lines = append(day.lines, row.Number)
-	return nil
+	day.findings = append(day.findings, row.Doubts...)
+	return day, nil
 }
 
 func (s *shiftImport) dateOf(row *table.Row) (_ *plannedDate, err error) {
@@ -188,7 +210,8 @@ func (s *shiftImport) dateOf(row *table.Row) (_ *plannedDate, err error) {
 	return s.dates[key], nil
 }
 
-func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meaning string) ([]attendance.Shift, error) {
+func (s *shiftImport) shiftsOf(row *table.Row, day *plannedDate, text, meaning string) ([]attendance.Shift, error) {
+	date := day.Date
 	if rangeForm.MatchString(meaning) {
 		text = meaning
 	}
@@ -218,7 +241,7 @@ func (s *shiftImport) shiftsOf(row *table.Row, date attendance.Date, text, meani
 	if err := s.readBreak(row, &shifts[0]); err != nil {
 		return nil, err
 	}
-	s.hours.add(row, shifts)
+	s.hours.add(row, day, shifts)
 	return shifts, nil
 }
 
@@ -257,7 +280,7 @@ func (s *shiftImport) join(day *plannedDate) error {
 	for _, shift := range slices.Backward(day.shifts) {
 		if len(working) > 1 && shift.TargetMinutes > 0 {
 			shift.TargetMinutes = 0
-			s.warn(day.lines[0], "break_length", "a break without times is left out, because "+day.Date.String()+" has several shifts")
+			day.findings = append(day.findings, table.Found(table.UnplacedBreak, "a break without times cannot be planned on %s, which has several shifts", day.Date))
 		}
 		shift.Next = day.Shift
 		day.Shift = &shift
@@ -272,58 +295,42 @@ func (s *shiftImport) join(day *plannedDate) error {
 	return nil
 }
 
-func (s *shiftImport) save(ctx context.Context) error {
-	days := slices.SortedFunc(maps.Values(s.dates), func(a, b *plannedDate) int {
+func (s *shiftImport) items(yield func(rosterfile.Item[*plannedDate]) bool) {
+	for _, item := range s.leftOut {
+		if !yield(item) {
+			return
+		}
+	}
+	for _, day := range slices.SortedFunc(maps.Values(s.dates), func(a, b *plannedDate) int {
 		return cmp.Or(cmp.Compare(a.Date/batchDates, b.Date/batchDates), cmp.Compare(a.Employee, b.Employee), cmp.Compare(a.Date, b.Date))
-	})
-	loop := s.newLoop()
+	}) {
+		item := rosterfile.Item[*plannedDate]{Lines: day.lines, Entries: []*plannedDate{day}, Err: s.join(day), Hours: hoursOf(day.shifts).worked.Hours()}
+		item.Findings = day.findings
+		if day.lines == nil { // An empty cell counts as no row, but can still deserve a note.
+			item.Findings = nil
+			item.EmptyLine = day.emptyLine
+		}
+		if (day.lines != nil || (day.emptyLine > 0 && day.findings == nil)) && !yield(item) {
+			return
+		}
+	}
+}
+
+func (s *shiftImport) change(_ context.Context, days []*plannedDate, _ bool) (change.Change, error) {
+	var list change.ImportedShifts
 	for _, day := range days {
-		if err := s.join(day); err != nil {
-			for _, line := range day.lines {
-				s.tally.Refuse(line, err)
-			}
-			continue
-		}
-		batch := loop.Batch()
-		if loop.IsFull() || (len(batch) > 0 && batch[0].Entries[0].Date/batchDates != day.Date/batchDates) {
-			if err := loop.Flush(ctx); err != nil {
-				return err
-			}
-		}
-		loop.Add(tally.Item[*plannedDate]{Lines: day.lines, Entries: []*plannedDate{day}})
-		s.savedAs = Published
+		list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork, NoBreak: day.noBreak})
 	}
-	err := loop.Flush(ctx)
-	if s.drafted {
-		s.savedAs = Drafts
-	}
-	return err
+	return list, nil
 }
 
-func (s *shiftImport) newLoop() *tally.Loop[*plannedDate] {
-	whose := func(day *plannedDate) string { return day.Employee + " " + day.Date.String() }
-	loop := newLoop(s.Import, func(days []*plannedDate) change.Change {
-		var list change.ImportedShifts
-		for _, day := range days {
-			list = append(list, change.ImportedShift{DateChange: day.DateChange, KeepsWork: !s.hasWork, NoBreak: day.noBreak})
-		}
-		return list
-	}, func(day *plannedDate) string { return whose(day) + " " + s.describe(day.Shift) })
-
-	// An empty cell counts as no row, but can still deserve a warning.
-	ofRows := loop.Stored
-	loop.Stored = func(item tally.Item[*plannedDate], o roster.Outcome) {
-		if day := item.Entries[0]; day.lines == nil && o.Warning != "" {
-			s.tally.Warn(tally.DoubtOf(o, day.emptyLine, whose(day)))
-		}
-		ofRows(item, o)
+func (s *shiftImport) describe(day *plannedDate) string {
+	whose := day.Employee + " " + day.Date.String()
+	if day.lines == nil {
+		return whose
 	}
-	return loop
-}
-
-func (s *shiftImport) describe(first *attendance.Shift) string {
-	parts := []string{cmp.Or(rota.Describe(first, s.times.workplace), dayOff)}
-	for shift := first; shift != nil; shift = shift.Next {
+	parts := []string{whose + " " + cmp.Or(rota.Describe(day.Shift, s.times.workplace), dayOff)}
+	for shift := day.Shift; shift != nil; shift = shift.Next {
 		if shift.Lunch != nil {
 			parts = append(parts, fmt.Sprintf("lunch %s–%s", shift.Lunch.Start, shift.Lunch.End))
 		}

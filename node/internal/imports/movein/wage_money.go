@@ -117,7 +117,7 @@ func (m *moneyReader) checkHeaders(report *table.Report) error {
 // learn finds the decimal marks of a file. The numbers of a workbook always have a point.
 func (m *moneyReader) learn(r *table.Reader) {
 	m.marks = map[byte]bool{'.': r.Report().Format == "xlsx"}
-	for row := range rows(r) {
+	for row := range r.Rows {
 		for i := range amountColumns {
 			if cell, ok := splitMoney(row.Field(amountColumns[i].Name)); ok {
 				m.marks[decimalMark(cell.number)] = true

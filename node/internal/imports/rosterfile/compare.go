@@ -26,10 +26,10 @@ var (
 type comparison struct {
 	name        table.NameWitness
 	withdrawals table.Withdrawals
-	unit        table.Witness  // of an absence's length
-	quantity    table.Witness  // that length, unless the column days has it
-	guessed     *guessedLength // may be nil
-	unitless    bool           // the header of the column days does not say that it counts days
+	unit        table.Witness // of an absence's length
+	quantity    table.Witness // that length, unless the column days has it
+	hoursOfDay  float64       // in the column totalHoursColumn, if the file has it
+	unitless    bool          // the header of the column days does not say that it counts days
 }
 
 func newComparison(kind roster.Kind, r *table.Reader) *comparison {
@@ -37,12 +37,14 @@ func newComparison(kind roster.Kind, r *table.Reader) *comparison {
 	if kind != roster.Employees && r.Has("employee") {
 		c.name = r.NameWitness()
 	}
-	if kind != roster.Employees && kind != roster.Badges { // for those, such a date is a last day; see checkUnused
+	if kind != roster.Employees && kind != roster.Badges { // for those, such a date is a last day
 		c.withdrawals = r.Withdrawals()
 	}
 	if kind == roster.Absences {
 		c.unitless = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "days" && saysLength(m.Header) })
 		c.unit = cmp.Or(r.Witnesses(saysUnit)...)
+	}
+	if c.unit.Header != "" {
 		c.quantity = cmp.Or(r.Witnesses(saysQuantity)...)
 	}
 	return c
@@ -52,8 +54,8 @@ func newComparison(kind roster.Kind, r *table.Reader) *comparison {
 // a wrong import is taken back.
 func (c *comparison) apply(r *row, line *table.Row) error {
 	c.takeLength(r, line)
-	if c.guessed != nil {
-		c.guessed.apply(r, line)
+	if c.hoursOfDay > 0 {
+		applyTotalHours(r, c.hoursOfDay)
 	}
 	err := c.settleLength(r)
 	if r.Field("remove") == "yes" {

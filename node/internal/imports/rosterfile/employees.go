@@ -1,6 +1,7 @@
 package rosterfile
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -32,7 +33,7 @@ func (in Import) employee(r row) (e roster.Employee, err error) {
 		if err := roster.ValidatePIN(pin); err != nil {
 			return e, err
 		}
-		e.PINHash = roster.Cell[string]{Set: true, Value: pin} // saveEmployees hashes it
+		e.PINHash = roster.Cell[string]{Set: true, Value: pin} // withHashedPINs hashes it
 	}
 	loc := in.Zone
 	if e.Zone.Value != "" {
@@ -51,9 +52,9 @@ func (in Import) employee(r row) (e roster.Employee, err error) {
 	return e, e.ValidateWith(hasName(r.Has))
 }
 
-// saveEmployees replaces the PINs by their hashes and stores the employees. A PIN that has not changed keeps its stored
+// withHashedPINs replaces the PINs by their hashes. A PIN that has not changed keeps its stored
 // hash, because a new salt would make its line count as changed.
-func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []roster.Employee) ([]roster.Outcome, error) {
+func (in Import) withHashedPINs(ctx context.Context, list []roster.Employee, dryRun bool) (change.Change, error) {
 	var ids []string
 	for i := range list {
 		if list[i].PINHash.Set {
@@ -61,9 +62,9 @@ func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []rost
 		}
 	}
 	if len(ids) == 0 {
-		return saverOf[change.Employees](in)(ctx, c, list)
+		return change.Employees(list), nil
 	}
-	have, err := in.Store.PINHashes(ctx, c.Company, ids)
+	have, err := in.Store.PINHashes(ctx, in.Change.Company, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -81,19 +82,19 @@ func (in Import) saveEmployees(ctx context.Context, c roster.Change, list []rost
 			continue
 		}
 		// A dry run stores nothing, so one hash can stand for all new PINs.
-		if hash == "" || !c.DryRun {
+		if hash == "" || !dryRun {
 			if hash, err = roster.HashPIN(e.PINHash.Value); err != nil {
 				return nil, err
 			}
 		}
 		e.PINHash.Value = hash
 	}
-	return saverOf[change.Employees](in)(ctx, c, list)
+	return change.Employees(list), nil
 }
 
 // employees returns a parser for the lines of employees. It accepts an id a second time only if the line has the same
 // name and a period of employment that does not overlap the earlier ones.
-func (in Import) employees(unit string) func(row) (roster.Employee, error) {
+func (in Import) employees() func(row) (roster.Employee, error) {
 	type line struct {
 		number   int32
 		name     digest
@@ -112,7 +113,7 @@ func (in Import) employees(unit string) func(row) (roster.Employee, error) {
 		for _, l := range seen[e.ID] {
 			earlier := attendance.Employment{From: time.UnixMicro(l.from), To: time.UnixMicro(l.to)}
 			if l.name != digestOf(e.Name) || e.Gaps.Set || employment.Overlap(earlier, period) {
-				return e, repeated(&e, unit, int(l.number))
+				return e, repeated(&e, cmp.Or(in.unit, "line"), int(l.number))
 			}
 		}
 		seen[e.ID] = append(seen[e.ID], line{int32(r.number), digestOf(e.Name), period.From.UnixMicro(), period.To.UnixMicro()})

@@ -25,9 +25,6 @@ type FileOptions struct {
 	IDsFromNames bool
 }
 
-// previewRows is how many rows a dry run shows, enough to notice a wrong column or date order.
-const previewRows = 5
-
 // maxHolidayRows is lower than other limits, because all holidays of a file are held in memory to be joined.
 const maxHolidayRows = 100_000
 
@@ -41,7 +38,7 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 		return Result{}, punch.Errorf(punch.UnsupportedMedia, "%s must be JSON", kind)
 	}
 	in.calendar = cmp.Or(opts.Calendar, in.calendar)
-	opts.Ask = opts.Ask || in.Change.DryRun
+	in.Answers = opts.Answers
 	if kind == roster.Employees {
 		schema = in.withPostings(schema)
 	}
@@ -51,6 +48,7 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 		}
 		schema = withoutIDs(schema)
 	}
+	schema.Name = string(kind)
 	if kind == roster.Holidays {
 		opts.MaxRows = cmp.Or(opts.MaxRows, maxHolidayRows)
 		buffered := bufio.NewReader(file)
@@ -60,7 +58,7 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 		}
 		file = buffered
 		if holidays.IsICalendar(head) {
-			return in.iCalendar(ctx, file)
+			return in.iCalendar(ctx, table.Decoded(file, opts.Encoding))
 		}
 	}
 	if opts.Remembered, err = in.Store.ImportAnswers(ctx, in.Change.Company); err != nil {
@@ -73,11 +71,12 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 func (in Import) table(ctx context.Context, kind roster.Kind, file io.Reader, schema table.Schema, opts *FileOptions) (Result, error) {
 	r, err := table.Open(ctx, file, schema, opts.Options)
 	if err == nil {
-		err = in.checkHeader(ctx, kind, r, &opts.Options)
+		err = in.checkHeader(kind, r, &opts.Options)
 	}
 	if err != nil {
 		return Result{}, fileError(err)
 	}
+	compared := newComparison(kind, r)
 	sorted, err := in.sort(ctx, kind, r)
 	if err != nil {
 		return Result{}, fileError(err)
@@ -85,47 +84,33 @@ func (in Import) table(ctx context.Context, kind roster.Kind, file io.Reader, sc
 
 	in.literalHalves = slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return strings.HasSuffix(table.Fold(m.Header), "breakdown") })
 	sorted.timed = kind == roster.Absences && slices.ContainsFunc(r.Report().Columns, func(m table.Match) bool { return m.Column == "from" && m.Header == "开始时间" })
-	compared := newComparison(kind, r)
-	if kind == roster.Absences && compared.unit.Header == "" {
-		if compared.guessed, err = guessLength(r, &opts.Options, sorted.timed); err != nil {
-			return Result{}, fileError(err)
-		}
+	if r.Has(totalHoursColumn) {
+		compared.hoursOfDay = hoursOfDay(r, sorted.timed)
 	}
-	if in.Change.DryRun {
-		r.AddPreview(previewRows)
-	}
-	result, err := in.rows(ctx, kind, source{unit: "line", bytes: r.Bytes, all: func(yield func(row) bool) {
-		r.Rewind()
-		for n := 0; ; n++ {
-			l, err := r.Next()
-			next := row{number: l.Number, err: l.Err, cells: &l, otherPart: outsidePart(n, &opts.Options)}
+	return in.rows(ctx, kind, source{file: r, all: func(yield func(row) bool) {
+		n := 0
+		for l := range r.Rows {
+			next := row{number: l.Number, err: l.Err, cells: l, findings: l.Doubts, otherPart: outsidePart(n, &opts.Options)}
+			n++
 			if opts.IDsFromNames {
-				next.cells = namedCells{&l}
+				next.cells = namedCells{l}
 			}
-			if err == nil && next.err == nil {
-				next.err = sorted.apply(&next, &l)
+			if next.err == nil {
+				next.err = sorted.apply(&next, l)
 			}
-			if err == nil && next.err == nil {
-				next.err = compared.apply(&next, &l)
+			if next.err == nil {
+				next.err = compared.apply(&next, l)
 			}
-			if err != nil || !yield(next) {
+			if !yield(next) {
 				return
 			}
 		}
 	}})
-	result.Report = r.Report()
-	if err != nil {
-		return result, err
-	}
-	return result, in.remember(ctx, r.Learned())
 }
 
-func (in Import) checkHeader(ctx context.Context, kind roster.Kind, r *table.Reader, opts *table.Options) error {
+func (in Import) checkHeader(kind roster.Kind, r *table.Reader, opts *table.Options) error {
 	if err := oneEmployeeColumn(r.Report(), opts.Ignore); err != nil {
 		return err
-	}
-	if err := checkUnused(ctx, kind, r); err != nil {
-		return lengthsAreNoTimes(err, r, *opts)
 	}
 	if kind == roster.Holidays && !r.Has("calendar") && in.calendar == "" {
 		return noCalendar()
@@ -157,15 +142,15 @@ func (in Import) iCalendar(ctx context.Context, file io.Reader) (Result, error) 
 	if err != nil {
 		return Result{}, fileError(err)
 	}
-	in.calendar = cmp.Or(in.calendar, "holidays") // a warning says that the settings do not use it yet
+	in.calendar = cmp.Or(in.calendar, "holidays") // a note says that the settings do not use it yet
 	rows := make([]row, len(days))
 	for i, d := range days {
 		rows[i] = row{number: d.Line, err: d.Err, cells: members{"date": d.Date, "name": d.Name}}
 		if d.Skipped != "" {
-			rows[i].err = skipped(d.Skipped)
+			rows[i].err = table.Skipping(d.Skipped)
 		}
 	}
-	return in.rows(ctx, roster.Holidays, source{unit: "line", bytes: noBytes, all: slices.Values(rows)})
+	return in.rows(ctx, roster.Holidays, source{all: slices.Values(rows)})
 }
 
 // faultyFile wraps both a coded punch.Error and the table reader's detailed error, so that errors.As finds either. Unlike

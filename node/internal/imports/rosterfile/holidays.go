@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -22,17 +23,14 @@ const maxListedHolidays = 400
 
 func (in Import) importHolidays(ctx context.Context, from source) (Result, error) {
 	var listed []attendance.Holiday
-	save := func(ctx context.Context, c roster.Change, list []roster.Holiday) ([]roster.Outcome, error) {
-		outcomes, err := saverOf[change.Holidays](in)(ctx, c, list)
-		for i, outcome := range outcomes {
-			if c.DryRun && outcome.Err == nil && !list[i].Remove && len(listed) < maxListedHolidays {
-				listed = append(listed, list[i].Holiday)
-			}
+	job := jobOf[change.Holidays]()
+	job.Stored = func(list []roster.Holiday, _ *change.Plan) {
+		if in.Change.DryRun && !list[0].Remove && len(listed) < maxListedHolidays {
+			listed = append(listed, list[0].Holiday)
 		}
-		return outcomes, err
 	}
 	key := func(h *roster.Holiday) []string { return []string{holidayKey(h)} }
-	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, save)
+	result, err := importRows(ctx, in, from, one(in.holidays(from)), key, job)
 	slices.SortStableFunc(listed, func(a, b attendance.Holiday) int { return cmp.Compare(a.Date, b.Date) })
 	result.Holidays = listed
 	return result, err
@@ -72,7 +70,7 @@ func (in Import) holidays(from source) func(row) (roster.Holiday, error) {
 	}
 	dates := make(map[string]*joined)
 	for r := range from.all {
-		if r.err != nil {
+		if r.err != nil || from.doubts(&r) {
 			continue
 		}
 		if h, err := in.holiday(r); err == nil && !h.Remove {
@@ -82,7 +80,7 @@ func (in Import) holidays(from source) func(row) (roster.Holiday, error) {
 	}
 	return func(r row) (roster.Holiday, error) {
 		h, err := in.holiday(r)
-		if err != nil || h.Remove {
+		if err != nil || h.Remove || from.doubts(&r) {
 			return h, err
 		}
 		first := dates[holidayKey(&h)]
@@ -90,7 +88,7 @@ func (in Import) holidays(from source) func(row) (roster.Holiday, error) {
 			return h, punch.InvalidField("date", "%s is also the make-up working day %q; leave one of the two", h.Date, first.Name)
 		}
 		if first.line > 0 {
-			return h, skipped(fmt.Sprintf("%q is joined with the holiday of the same date in %s %d", h.Name, from.unit, first.line))
+			return h, table.Skipping(fmt.Sprintf("%q is joined with the holiday of the same date in %s %d", h.Name, cmp.Or(in.unit, "line"), first.line))
 		}
 		first.line = r.number
 		return first.Holiday, nil
@@ -118,7 +116,7 @@ func joinHolidays(h, other *roster.Holiday) {
 // weekdays too, which need no entry.
 func markWorkingDay(r *row) error {
 	if d, err := attendance.ParseDate(r.Field("date")); err == nil && d.Weekday() != time.Saturday && d.Weekday() != time.Sunday {
-		return skipped("the line is an ordinary working day")
+		return table.Skipping("the line is an ordinary working day")
 	}
 	if !part(*r).IsMakeUp() {
 		r.cells = editedCells{r.cells, "part", string(attendance.AsFriday)}

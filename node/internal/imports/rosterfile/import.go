@@ -1,10 +1,10 @@
-// Package rosterfile imports the entries of a roster from tables, JSON and iCalendar files. It reads and checks the rows, and
+// Package rosterfile has the loop that all imports except that of punches share, and imports the entries of a roster from tables, JSON and
+// iCalendar files. It reads and checks the rows, and
 // leaves it to package change to decide what they do.
 package rosterfile
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json/jsontext"
 	"encoding/json/v2"
@@ -19,7 +19,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
-	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
@@ -49,6 +48,11 @@ type Import struct {
 	// before anything is stored. 0 means no limit.
 	MaxEntries, MaxPINs int
 
+	// Answers are those to the doubts about entries in JSON. A table has its own in its options.
+	Answers []string
+
+	kind          roster.Kind
+	unit          string                // what the numbers of entries count, if not lines
 	calendar      string                // the calendar for holidays that name none
 	literalHalves bool                  // see edges
 	workplace     *attendance.Workplace // nil without sites and jobs
@@ -76,58 +80,6 @@ func Begin(ctx context.Context, store Store, r change.Request, now time.Time) (I
 	return Import{Store: store, Change: c, Request: &r, Zone: loc, calendar: current.Calendar, workplace: list[len(list)-1].Workplace}, nil
 }
 
-// Refusal is an entry that was not imported, with the reason.
-type Refusal struct {
-	Number int // the line as an editor counts, or the place in a JSON list, from 1
-	Err    error
-	unit   string
-}
-
-func (r Refusal) Error() string {
-	return names.Printable(fmt.Sprintf("%s %d: %v", cmp.Or(r.unit, "line"), r.Number, r.Err))
-}
-
-// Unwrap returns the reason.
-func (r Refusal) Unwrap() error { return r.Err }
-
-// Result accounts for the entries of an import. Without an error Created, Changed, Unchanged, Refused and Skipped add up
-// to Read.
-type Result struct {
-	Read      int // lines with content below the header, or entries of a JSON list
-	Created   int
-	Changed   int
-	Unchanged int
-	Refused   []Refusal
-	Warnings  []Warning
-	// MoreWarnings counts the warnings beyond tally.MaxWarnings.
-	MoreWarnings int
-	// Causes sums up all warnings, including those beyond tally.MaxWarnings, by their Field.
-	Causes table.Causes
-	// Skipped are entries that need no import, such as a cancelled event.
-	Skipped []Refusal
-	// Report says how a table was understood. It is nil for other input.
-	Report *table.Report
-	// Planned describes the first changes of a dry run.
-	Planned []string
-	// Holidays are the first entries that a dry run of holidays has accepted, in the order of their dates.
-	Holidays []attendance.Holiday
-}
-
-// String says what happened to the entries.
-func (r *Result) String() string {
-	text := fmt.Sprintf("%d read: %d created, %d changed, %d unchanged, %d refused", r.Read, r.Created, r.Changed, r.Unchanged, len(r.Refused))
-	if len(r.Skipped) > 0 {
-		text += fmt.Sprintf(", %d skipped", len(r.Skipped))
-	}
-	if n := len(r.Warnings) + r.MoreWarnings; n > 0 {
-		text += fmt.Sprintf("; warnings: %d", n)
-	}
-	if r.MoreWarnings > 0 {
-		text += fmt.Sprintf(", of which the first %d are listed", len(r.Warnings))
-	}
-	return text
-}
-
 // JSON imports one entry or a list of entries. For the kinds that are tables, a member that an entry leaves out keeps its
 // stored value.
 func (in Import) JSON(ctx context.Context, kind roster.Kind, text jsontext.Value) (result Result, err error) {
@@ -136,7 +88,8 @@ func (in Import) JSON(ctx context.Context, kind roster.Kind, text jsontext.Value
 	if !text.IsValid() {
 		return Result{}, punch.Errorf(punch.Invalid, "the text must be JSON in UTF-8, and no member may appear twice")
 	}
-	return in.rows(ctx, kind, source{unit: "entry", bytes: noBytes, all: func(yield func(row) bool) {
+	in.unit = "entry"
+	return in.rows(ctx, kind, source{all: func(yield func(row) bool) {
 		for n, text := range entriesOf(text) {
 			r := row{number: n, text: text}
 			if columns, ok := Columns[kind]; ok {
@@ -165,8 +118,6 @@ func entriesOf(text jsontext.Value) iter.Seq2[int, jsontext.Value] {
 		}
 	}
 }
-
-func noBytes() int64 { return 0 }
 
 // members are the members of an entry in JSON.
 type members map[string]string
@@ -202,12 +153,12 @@ func readMembers(entry jsontext.Value, columns ColumnSet) (m members, err error)
 
 // row is one entry of the input before it is parsed.
 type row struct {
-	number  int
-	err     error // why it cannot be read
-	cells         // of a table
-	text    jsontext.Value
-	name    string   // the name beside the id of the employee, which the resolver checks
-	warning *Warning // a warning about the kind of absence, from the resolver
+	number   int
+	err      error // why it cannot be read
+	cells          // of a table
+	text     jsontext.Value
+	name     string // the name beside the id of the employee, which the resolver checks
+	findings []table.Finding
 	// otherPart marks a row that another request imports.
 	otherPart bool
 }
@@ -219,9 +170,8 @@ type cells interface {
 
 // source is where entries come from.
 type source struct {
-	unit  string
-	all   iter.Seq[row] // may be read more than once
-	bytes func() int64
+	all  iter.Seq[row] // may be read more than once
+	file *table.Reader // nil for other input than a table
 }
 
 // rows imports all entries of a source. It wraps the source so that every pass over it resolves names and stops when ctx
@@ -230,6 +180,9 @@ func (in Import) rows(ctx context.Context, kind roster.Kind, from source) (Resul
 	var stopped error
 	all := from.all
 	names := in.newResolver(ctx, kind)
+	if err := names.matchIDs(ctx, in, from.file); err != nil {
+		return Result{}, err
+	}
 	from.all = func(yield func(row) bool) {
 		for r := range all {
 			if stopped = ctx.Err(); stopped != nil {
@@ -248,36 +201,43 @@ func (in Import) rows(ctx context.Context, kind roster.Kind, from source) (Resul
 }
 
 func (in Import) rowsOfKind(ctx context.Context, kind roster.Kind, from source) (Result, error) {
-	if in.Progress == nil {
-		in.Progress = func(int64) {}
-	}
+	in.kind = kind
 	if err := in.checkSize(kind, from); err != nil {
 		return Result{}, err
 	}
 	join := func(key ...string) []string { return []string{strings.Join(key, " ")} }
 	switch kind {
 	case roster.Employees:
-		return importRows(ctx, in, from, one(in.employees(from.unit)), func(*roster.Employee) []string { return nil }, in.saveEmployees)
+		return importRows(ctx, in, from, one(in.employees()), func(*roster.Employee) []string { return nil }, Job[roster.Employee]{Change: in.withHashedPINs})
 	case roster.Badges:
 		// A badge without a start date also stands for its employee in all past punches.
 		key := func(b *roster.Badge) []string { return join(b.Badge, b.From.UTC().Format(time.RFC3339)) }
-		return importRows(ctx, in, from, one(in.badge), key, saverOf[change.Badges](in))
+		return importRows(ctx, in, from, one(in.badge), key, jobOf[change.Badges]())
 	case roster.Assignments:
 		key := func(a *roster.Assignment) []string { return join(a.Employee, a.From.String(), a.Roster) }
-		return importRows(ctx, in, from, one(in.assignment), key, saverOf[change.Assignments](in))
+		return importRows(ctx, in, from, one(in.assignment), key, jobOf[change.Assignments]())
 	case roster.Holidays:
 		return in.importHolidays(ctx, from)
 	case roster.Absences:
-		lengths := &lengthCheck{in: in, stated: make(map[roster.Absence]statedLength)}
-		return importRows(ctx, in, from, lengths.parse, absenceKeys, lengths.save)
+		lengths := &lengthCheck{in: in, stated: make(map[int]float64)}
+		job := jobOf[change.Absences]()
+		if from.file != nil {
+			job.Check = lengths.check
+		}
+		return importRows(ctx, in, from, lengths.parse, absenceKeys, job)
 	case roster.Schedules:
 		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
 		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
-		return importRows(ctx, in, from, one(parse), key, saverOf[change.Schedules](in))
+		return importRows(ctx, in, from, one(parse), key, jobOf[change.Schedules]())
 	case roster.Settings:
 		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
-		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, saverOf[change.Settings](in))
+		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, jobOf[change.Settings]())
 	default:
 		return Result{}, punch.Errorf(punch.NotFound, "there are no roster records of the kind %s", kind)
 	}
+}
+
+// doubts reports whether the reading of a row is in doubt.
+func (s source) doubts(r *row) bool {
+	return s.file != nil && slices.ContainsFunc(r.findings, s.file.Report().Stops)
 }

@@ -4,34 +4,13 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
-
-// skipped is the reason why a line needs no import. It is not a fault.
-type skipped string
-
-func (s skipped) Error() string { return string(s) }
-
-// importer parses the lines of one source, and hands their entries to a tally.Loop. A bad line is refused by its number and does not
-// stop the others.
-type importer[T any] struct {
-	Import
-	from  source
-	parse func(row) ([]T, error)
-	key   func(*T) []string
-	seen  map[digest]int32 // maps the key of each entry to its line number
-	loop  tally.Loop[T]
-	taken int // lines, including those that wait in the batch
-
-	names   map[roster.Kind][]string // all known names, once a suggestion has needed them
-	unknown map[reference]string     // names that the roster lacks, with their suggestions
-}
 
 // digest is a truncated hash that replaces a string which is only compared for equality. A file can have four million
 // keys, which are too many to keep as strings.
@@ -50,46 +29,73 @@ func one[T any](parse func(row) (T, error)) func(row) ([]T, error) {
 	}
 }
 
-// saver stores a batch of entries.
-type saver[T any] func(context.Context, roster.Change, []T) ([]roster.Outcome, error)
-
-func importRows[T any](ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string, save saver[T]) (Result, error) {
-	i := &importer[T]{Import: in, from: from, parse: parse, key: key, seen: make(map[digest]int32)}
-	i.names = make(map[roster.Kind][]string)
-	i.unknown = make(map[reference]string)
-	i.loop = tally.Loop[T]{
-		Tally:    &tally.Tally{Unit: from.unit, DryRun: in.Change.DryRun},
-		Save:     func(ctx context.Context, entries []T) ([]roster.Outcome, error) { return i.save(ctx, entries, save) },
-		Describe: func(entries []T) string { return describe(&entries[0], len(entries), in.Zone) },
-		Stored:   i.warnOf,
+// importRows parses the lines of a source for Run. A bad line is refused by its number and does not stop the others, and so is one
+// that has the key of an earlier line.
+func importRows[T any](ctx context.Context, in Import, from source, parse func(row) ([]T, error), key func(*T) []string, job Job[T]) (Result, error) {
+	seen := make(map[digest]int32) // maps the key of each entry to its line number
+	take := func(r row) (entries []T, err error) {
+		if entries, err = parse(r); err != nil {
+			return nil, err
+		}
+		var keys []string
+		for n := range entries {
+			keys = append(keys, key(&entries[n])...)
+		}
+		for _, key := range keys {
+			if first, twice := seen[digestOf(key)]; twice {
+				return nil, repeated(&entries[0], cmp.Or(in.unit, "line"), int(first))
+			}
+		}
+		for _, key := range keys {
+			seen[digestOf(key)] = int32(r.number)
+		}
+		return entries, nil
 	}
-	err := i.read(ctx)
-	in.Progress(from.bytes())
-	return i.result(), err
+	job.Items = func(yield func(Item[T]) bool) {
+		for r := range from.all {
+			item := Item[T]{Lines: []int{r.number}, Err: r.err, Findings: r.findings}
+			switch {
+			case r.err == nil && r.otherPart:
+				_, _ = parse(r) // The parser must see every id to refuse a repeated one. The row's own part reports its errors.
+			case r.err == nil:
+				item.Entries, item.Err = take(r)
+			case table.IsSkipping(r.err) && r.cells != nil && in.kind != roster.Holidays && in.kind != roster.Employees:
+				item.Entries, _ = parse(r) // so that the row leaves the checklist
+			}
+			if in.kind == roster.Absences {
+				item.Days = float64(len(item.Entries))
+			}
+			if in.Progress != nil && from.file != nil && r.number%BatchSize == 0 {
+				in.Progress(from.file.Bytes())
+			}
+			if !r.otherPart && !yield(item) {
+				return
+			}
+		}
+	}
+	job.Kind = string(in.kind)
+	job.File = from.file
+	job.Subject = func(entry *T) (string, attendance.Date) { return subjectOf(entry) }
+	job.Describe = func(entries []T) string { return describe(&entries[0], len(entries), in.Zone) }
+	references := &references[T]{Import: in, names: make(map[roster.Kind][]string), unknown: make(map[reference]string), next: job.Check}
+	job.Check = references.check
+	return Run(ctx, in, job)
 }
 
-func (i *importer[T]) result() Result {
-	r := ResultOf(i.loop.Tally)
-	r.Read = i.taken
-	return r
-}
-
-// ResultOf sorts a tally, and returns it as the result of an import.
-func ResultOf(t *tally.Tally) Result {
-	t.Sort()
-	r := Result{
-		Read: t.Read(), Created: t.Created, Changed: t.Changed, Unchanged: t.Unchanged, MoreWarnings: t.MoreWarnings, Causes: t.Causes, Planned: t.Planned,
+func subjectOf(entry any) (employee string, date attendance.Date) {
+	switch e := entry.(type) {
+	case *roster.Employee:
+		return e.ID, 0
+	case *roster.Badge:
+		return e.Employee, 0
+	case *roster.Assignment:
+		return e.Employee, e.From
+	case *roster.Holiday:
+		return "", e.Date
+	case *roster.Absence:
+		return e.Employee, e.Date
 	}
-	for _, line := range t.Refused {
-		r.Refused = append(r.Refused, Refusal{line.Number, line.Err, t.Unit})
-	}
-	for _, line := range t.Skipped {
-		r.Skipped = append(r.Skipped, Refusal{line.Number, line.Err, t.Unit})
-	}
-	for _, w := range t.Warnings {
-		r.Warnings = append(r.Warnings, Warning{Number: w.Line, Field: string(w.Code), Detail: w.Message, Suggestion: w.Suggestion, unit: t.Unit})
-	}
-	return r
+	return "", 0
 }
 
 // outsidePart reports whether the row with an index lies outside the chosen part of a file. Part 0 is the whole file.
@@ -126,60 +132,6 @@ func (in Import) checkSize(kind roster.Kind, from source) error {
 	return nil
 }
 
-func (i *importer[T]) read(ctx context.Context) error {
-	for r := range i.from.all {
-		switch {
-		case r.otherPart:
-			if r.err == nil {
-				_, _ = i.parse(r) // The parser must see every id to refuse a repeated one. The row's own part reports its errors.
-			}
-			continue
-		case i.loop.IsHopeless():
-			return errors.Join(punch.Errorf(punch.TooLarge, "stopped before %s %d, after %d refusals; correct them and import the file again",
-				i.from.unit, r.number, len(i.loop.Refused)), i.loop.Flush(ctx))
-		case i.loop.IsFull():
-			if err := i.loop.Flush(ctx); err != nil {
-				return err
-			}
-			i.Progress(i.from.bytes())
-		}
-		i.taken++
-		if err := i.take(r); errors.As(err, new(skipped)) {
-			i.loop.Skip(r.number, err)
-		} else if err != nil {
-			i.loop.Refuse(r.number, err)
-		} else if r.warning != nil {
-			i.warnOnce(r.number, *r.warning)
-		}
-	}
-	return i.loop.Flush(ctx)
-}
-
-// take adds the entries of a line to the batch.
-func (i *importer[T]) take(r row) error {
-	if r.err != nil {
-		return r.err
-	}
-	entries, err := i.parse(r)
-	if err != nil {
-		return err
-	}
-	var keys []string
-	for n := range entries {
-		keys = append(keys, i.key(&entries[n])...)
-	}
-	for _, key := range keys {
-		if first, twice := i.seen[digestOf(key)]; twice {
-			return repeated(&entries[0], i.from.unit, int(first))
-		}
-	}
-	for _, key := range keys {
-		i.seen[digestOf(key)] = int32(r.number)
-	}
-	i.loop.Add(tally.Item[T]{Lines: []int{r.number}, Entries: entries})
-	return nil
-}
-
 // repeated returns the error for an entry that has the same key as the earlier entry with the number first.
 func repeated(entry any, unit string, first int) error {
 	advice := ""
@@ -190,19 +142,4 @@ func repeated(entry any, unit string, first int) error {
 		advice = "; a second period of employment needs the same name and dates that do not overlap"
 	}
 	return &table.Error{Code: table.RepeatedEntry, Message: fmt.Sprintf("the same entry is in %s %d already%s", unit, first, advice)}
-}
-
-// save stores a batch, and says in an error which lines it concerns.
-func (i *importer[T]) save(ctx context.Context, entries []T, save saver[T]) ([]roster.Outcome, error) {
-	batch := i.loop.Batch()
-	first := batch[0].Lines[0]
-	if err := i.findUnknown(ctx, entries); err != nil {
-		return nil, fmt.Errorf("%s %d and later ones are not imported; import them again: %w", i.from.unit, first, err)
-	}
-	outcomes, err := save(ctx, i.Change, entries)
-	if err != nil {
-		return nil, fmt.Errorf("%[1]s %[2]d to %[1]s %[3]d may be imported or not, later ones are not; import them again: %[4]w",
-			i.from.unit, first, batch[len(batch)-1].Lines[0], err)
-	}
-	return outcomes, nil
 }

@@ -7,25 +7,18 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-// lengthCheck compares the number of days that a file states for an absence with the working days that its dates cover here.
-// Only the person's work pattern can show that a last date is wrong, because the file does not count days off.
-type lengthCheck struct {
-	in     Import
-	stated map[roster.Absence]statedLength // by the first entry of each line that is not saved yet
-}
-
-// leastDays is the smallest difference that is reported. Hours that are converted to days differ by less when days differ in length.
+// leastDays is the smallest difference that is a doubt. Hours that are converted to days differ by less when days differ in length.
 const leastDays = 0.2
 
-type statedLength struct {
-	days    float64
-	entries int
-	advice  string
+// lengthCheck compares the length that a file states for an absence with what would count here. Only the person's work pattern can
+// show that a last date is wrong, because the file does not count days off.
+type lengthCheck struct {
+	in     Import
+	stated map[int]float64 // the days, by the lines that are not checked yet
 }
 
 func (c *lengthCheck) parse(r row) ([]roster.Absence, error) {
@@ -38,50 +31,46 @@ func (c *lengthCheck) parse(r row) ([]roster.Absence, error) {
 	if !stated {
 		days, stated = amount(r.Field(comparedDays))
 	}
-	if !stated {
-		return list, nil
-	}
 	// Sickness is usually counted in calendar days. For other kinds, such a count changes the balance.
-	if list[0].Kind != "sick" || days != float64(len(list)) {
-		c.stated[list[0]] = statedLength{days, len(list), r.Field(lengthAdvice)}
+	if stated && (list[0].Kind != "sick" || days != float64(len(list))) {
+		c.stated[r.number] = days
 	}
 	return list, nil
 }
 
-func (c *lengthCheck) save(ctx context.Context, how roster.Change, list []roster.Absence) ([]roster.Outcome, error) {
-	defer clear(c.stated)
-	var firsts []int
+func (c *lengthCheck) check(ctx context.Context, batch []*Item[roster.Absence]) error {
+	var items []*Item[roster.Absence]
 	var stretches []ledger.Stretch
-	for i := range list {
-		length, stated := c.stated[list[i]]
-		if !stated || i+length.entries > len(list) {
-			continue
-		}
-		stretch := ledger.Stretch{Employee: list[i].Employee, Absences: make([]attendance.Absence, length.entries)}
-		for n := range stretch.Absences {
-			stretch.Absences[n] = list[i+n].Absence
-		}
-		firsts = append(firsts, i)
-		stretches = append(stretches, stretch)
-	}
-	var counted []float64
-	if len(stretches) > 0 {
-		var err error
-		if counted, err = c.in.Store.LeaveDays(ctx, how.Company, stretches); err != nil {
-			return nil, err
+	for _, item := range batch {
+		first := &item.Entries[0]
+		if _, stated := c.stated[item.Lines[0]]; stated || (first.Minutes > 0 && !first.Remove) {
+			stretch := ledger.Stretch{Employee: first.Employee}
+			for i := range item.Entries {
+				stretch.Absences = append(stretch.Absences, item.Entries[i].Absence)
+			}
+			items = append(items, item)
+			stretches = append(stretches, stretch)
 		}
 	}
-
-	outcomes, err := saverOf[change.Absences](c.in)(ctx, how, list)
-	for n := 0; err == nil && n < len(counted); n++ {
-		stated := c.stated[list[firsts[n]]]
-		if gap := math.Abs(counted[n] - stated.days); gap >= leastDays {
-			o := &outcomes[firsts[n]]
-			difference := fmt.Sprintf("says %.4g days, but its dates cover %v of the person's working days, and those count%s", stated.days, counted[n], stated.advice)
-			o.Warning = strings.TrimSuffix(difference+"; it also "+o.Warning, "; it also ")
-			o.WarningField = "days"
-			o.Days = gap
+	if len(items) == 0 {
+		return nil
+	}
+	counted, err := c.in.Store.LeaveDays(ctx, c.in.Change.Company, stretches)
+	for i, count := range counted {
+		item := items[i]
+		days, inDays := c.stated[item.Lines[0]]
+		delete(c.stated, item.Lines[0])
+		hours := float64(item.Entries[0].Minutes) / 60
+		// Several dates may include days off, so their hours are cut only if none gets as many as are stated.
+		most := min(hours, count.Hours)
+		switch {
+		case inDays && math.Abs(count.Days-days) >= leastDays:
+			item.checked = append(item.checked, table.Finding{Code: table.OtherDays, Days: math.Abs(count.Days - days), Message: fmt.Sprintf(
+				"the row says %.4g days, but its dates cover %v of the person's working days; check its dates and the person's work pattern", days, count.Days)})
+		case !inDays && hours-most > 1.0/60:
+			item.checked = append(item.checked, table.Finding{Code: table.CutHours, Hours: hours - most, Message: fmt.Sprintf(
+				"the row says %.4g hours, but only the %.4g planned hours would count; plan a shift for the others, or enter them as punches", hours, most)})
 		}
 	}
-	return outcomes, err
+	return err
 }

@@ -22,6 +22,7 @@ type resolver struct {
 	kind        roster.Kind
 	people      func() *names.Index
 	setUp, used func() []string // the kinds of absence that are configured, and those that absences already have
+	ids         *table.IDs      // nil for other input than a table
 	err         error           // the first error of a read, which ends the import
 }
 
@@ -35,6 +36,23 @@ func (in Import) newResolver(ctx context.Context, kind roster.Kind) *resolver {
 	v.setUp = readOnce(ctx, in.Change.Company, in.Store.LeaveKinds, &v.err)
 	v.used = readOnce(ctx, in.Change.Company, in.Store.UsedKinds, &v.err)
 	return v
+}
+
+// matchIDs lets the ids of a table match loosely.
+func (v *resolver) matchIDs(ctx context.Context, in Import, file *table.Reader) (err error) {
+	if v == nil || file == nil || !file.Has("employee") {
+		return nil
+	}
+	v.ids, err = in.IDs(ctx, file, "employee", v.people())
+	v.ids.Strict = v.kind == roster.Employees
+	return cmp.Or(v.err, err)
+}
+
+// IDs returns the matcher for a table's column of employee ids.
+func (in Import) IDs(ctx context.Context, file *table.Reader, column string, people *names.Index) (*table.IDs, error) {
+	return file.IDs(column, people, func(ids []string) (badges, erased []string, err error) {
+		return in.Store.TakenIDs(ctx, in.Change.Company, ids)
+	})
 }
 
 func readOnce[T any](ctx context.Context, company string, read func(context.Context, string) (T, error), failed *error) func() T {
@@ -63,20 +81,29 @@ func (c resolvedCells) Field(column string) string {
 // resolve replaces the employee and the kind of absence in a row. It records a problem with the row itself in r.err, and
 // returns an error only if reading from the store has failed.
 func (v *resolver) resolve(r *row) error {
-	if v == nil || r.err != nil {
+	if v == nil || r.cells == nil || (r.err != nil && !table.IsSkipping(r.err)) {
 		return nil //nolint:nilerr // the row keeps it
 	}
 	c := resolvedCells{cells: r.cells}
-	c.employee, r.err = v.employee(*r)
+	var found []table.Finding
+	if r.Field("remove") != "yes" { // A removal takes back what was stored under exactly that id.
+		c.employee, found = v.ids.Match(r.Field("employee"), cmp.Or(r.name, fullName(*r)))
+	}
+	r.findings = append(r.findings, found...)
+	if found == nil {
+		var err error
+		c.employee, err = v.employee(*r)
+		r.err = cmp.Or(r.err, err)
+	}
 	if r.err == nil && r.name != "" {
 		if err := v.people().CheckName(c.employee, r.name); err != nil {
 			r.err = table.Contradicts("name", r.name, err)
 		}
 	}
-	c.kind, r.warning = v.absenceKind(r.Field("kind"))
+	c.kind, found = v.absenceKind(r.Field("kind"))
 	r.cells = c
-	if r.Field("remove") == "yes" {
-		r.warning = nil
+	if r.Field("remove") != "yes" {
+		r.findings = append(r.findings, found...)
 	}
 	return v.err
 }
@@ -110,9 +137,9 @@ func (v *resolver) employee(r row) (string, error) {
 	return "", &table.Error{Code: "unknown_person", Column: "employee", Value: fmt.Sprintf("%.64s", text), Message: fmt.Sprintf("employee: %.64q %v", text, err)}
 }
 
-// absenceKind returns the kind of absence that a text names, with a warning if it is not a configured leave type. A text
+// absenceKind returns the kind of absence that a text names, with a note if it is not a configured leave type. A text
 // that stored absences already use as their kind keeps its spelling, because payroll's columns and layouts depend on it.
-func (v *resolver) absenceKind(text string) (string, *Warning) {
+func (v *resolver) absenceKind(text string) (string, []table.Finding) {
 	if text == "" || text == "sick" || slices.Contains(v.setUp(), text) {
 		return text, nil
 	}
@@ -128,16 +155,16 @@ func (v *resolver) absenceKind(text string) (string, *Warning) {
 	if used && (!known || counted) {
 		return text, nil
 	}
-	w := &Warning{Field: "kind", Suggestion: names.Suggest(kind, v.setUp())}
+	note := table.Finding{Code: "kind", Value: names.Suggest(kind, v.setUp())}
 	if used {
 		kind = text
 	}
-	w.Detail = fmt.Sprintf("kind %.64q is not among the leave types (%s), so it counts against no allowance, "+
+	note.Message = fmt.Sprintf("kind %.64q is not among the leave types (%s), so it counts against no allowance, "+
 		"and is paid unless the settings list it as unpaid", kind, strings.Join(v.setUp(), ", "))
-	if w.Suggestion != "" {
-		w.Detail += fmt.Sprintf("; did you mean %q?", w.Suggestion)
+	if note.Value != "" {
+		note.Message += fmt.Sprintf("; did you mean %q?", note.Value)
 	}
-	return kind, w
+	return kind, []table.Finding{note}
 }
 
 // meantKind returns the kind that a text most likely means, and whether the company has that kind. The company's own

@@ -28,7 +28,6 @@ const (
 	meansKind     = "as:" // followed by a type of leave
 	meansOwnKind  = "new_type"
 	meansWorked   = string(attendance.AsFriday)
-	meansUnknown  = "unknown"
 )
 
 var (
@@ -115,8 +114,8 @@ func (in Import) employeeSorters(r *table.Reader) []table.Sorter {
 	return slices.DeleteFunc(append(sorters, sites, jobs), func(s table.Sorter) bool { return s.Meanings == nil })
 }
 
-// statusSorter tells the rows that are in force from those that were never approved or have been withdrawn.
-func statusSorter(topic, what string, void ...string) table.Sorter {
+// StatusSorter tells the rows that are in force from those that were never approved or have been withdrawn.
+func StatusSorter(topic, what string, void ...string) table.Sorter {
 	return table.Sorter{
 		Topic: topic, What: what, Usual: meansImport, Opposite: meansSkip,
 		Meanings: []table.Meaning{
@@ -129,7 +128,7 @@ func statusSorter(topic, what string, void ...string) table.Sorter {
 }
 
 func badgeSorter(r *table.Reader) table.Sorter {
-	s := statusSorter(badgeTopic, "which badges are valid",
+	s := StatusSorter(badgeTopic, "which badges are valid",
 		slices.Concat(idleWords, words("lost, stolen, blocked, disabled, expired, returned, verloren, gesperrt, perdida, bloqueada, 挂失, 停用"))...)
 	s.Headers = words("card status, badge status, kartenstatus, ausweisstatus")
 	s.Neutral = table.OneOf(words("issued, assigned, enabled, in use, ok, 正常, 启用")...)
@@ -138,7 +137,7 @@ func badgeSorter(r *table.Reader) table.Sorter {
 }
 
 func assignmentSorter(r *table.Reader) table.Sorter {
-	s := statusSorter(assignmentTopic, "which assignments apply")
+	s := StatusSorter(assignmentTopic, "which assignments apply")
 	// An assignment that is no longer active still applies to its own past.
 	s.Meanings[0].Words = validWords
 	s.Neutral = table.OneOf(slices.Concat(activeWords, words("current, past, future, ended, expired, published"))...)
@@ -147,17 +146,17 @@ func assignmentSorter(r *table.Reader) table.Sorter {
 }
 
 func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
-	status := statusSorter(absenceTopic, "which absences are approved")
+	status := StatusSorter(absenceTopic, "which absences are approved")
 	status.Column = "status"
-	status.Open = meansUnknown
-	status.Doubt = table.DoubtOutliers
+	status.Strict = true
 	status.Know = when(table.OneOf(words("open, offen, no, false, nein")...), meansSkip)
 	status.Neutral = table.OneOf(words("taken, scheduled, genommen, yes, true, ja, sí")...)
 	status.Settled = unlessEnded(r, "")
 
-	// The type of leave decides what an absence pays, so such a column matters only if it divides one type.
+	// The type of leave decides what an absence pays, so such a column says nothing new about a type that calls itself unpaid.
 	pay := table.Sorter{
-		Topic: absencePayTopic, What: "which absences are paid", Usual: meansImport, Follows: "kind", Doubt: table.DoubtOutliers,
+		Topic: absencePayTopic, What: "which absences are paid", Usual: meansImport,
+		Settled:  func(row *table.Row) bool { return mayBeUnpaid(row.Field("kind")) || row.Field("remove") == "yes" },
 		Meanings: []table.Meaning{{Name: meansImport, Words: words("paid, with pay, full pay, bezahlt, retribuido")}, {Name: meansSkip}},
 		Titles:   words("paid, is paid, unpaid, is unpaid, without pay, bezahlt, unbezahlt, retribuido"),
 		Suggest:  when(mayBeUnpaid, table.Unsure),
@@ -171,12 +170,12 @@ func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
 // kindSorter asks about the types of leave that the company does not have. A new type is paid, and uses up no allowance.
 func kindSorter(r *table.Reader, v *resolver) table.Sorter {
 	s := table.Sorter{
-		Topic: absenceKindTopic, What: "the type of leave", Column: "kind", Usual: meansOwnKind, Bound: true, Doubt: table.DoubtSuggestive,
+		Topic: absenceKindTopic, What: "the type of leave", Column: "kind", Usual: meansOwnKind, Bound: true,
 		Meanings: []table.Meaning{{Name: meansOwnKind}, {Name: meansSkip}},
 		Settled:  unlessEnded(r, ""),
 		Applies:  func(*table.Row) bool { return false }, // a line without a type is refused anyway
 		Know: func(value string) string {
-			if _, warning := v.absenceKind(value); warning == nil || slices.Contains(v.used(), value) {
+			if _, note := v.absenceKind(value); note == nil {
 				return meansOwnKind // the resolver knows what to make of it
 			}
 			return ""
@@ -201,7 +200,6 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 	isLocal := table.HasWord(local...)
 	place := table.Sorter{
 		Topic: holidayPlaceTopic + in.calendar, What: "where each holiday applies", Usual: meansImport, Column: "region",
-		Doubt:    table.DoubtAll,
 		Meanings: []table.Meaning{{Name: meansImport}, {Name: meansSkip}},
 		Headers: words("region, state, states, province, county, counties, country, canton, kanton, territor, jurisdiction, subdivision, " +
 			"location, site, sites, office, branch, applies, applicable, observed in, scope, land, länder, gilt, geltung, ámbito, provincia"),
@@ -211,15 +209,14 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 		Harmless: r.Has("calendar"), // each row then says itself where it applies
 	}
 
-	kind := statusSorter(holidayKindTopic+in.calendar, "which dates are days off",
+	kind := StatusSorter(holidayKindTopic+in.calendar, "which dates are days off",
 		words("observance, season, working day, workday, not a public holiday, gedenktag, arbeitstag, laborable")...)
 	kind.Meanings[0].Words = slices.Concat(kind.Meanings[0].Words, words("holiday, day off, off day, arbeitsfrei, feiertag, festivo, 休, 休息, 放假, 假期, 节假日, 法定假日, 法定节假日"))
 	kind.Meanings = append(kind.Meanings, table.Meaning{Name: string(attendance.FirstHalf)}, table.Meaning{Name: string(attendance.SecondHalf)})
 	kind.Meanings = append(kind.Meanings, table.Meaning{Name: meansWorked, Words: workedWords})
-	if r.Witnesses(isOffDayFlag) != nil {
+	if slices.ContainsFunc(r.Unused(), func(w table.Witness) bool { return isOffDayFlag(w.Header) }) {
 		kind.Opposite = meansWorked
 	}
-	kind.Doubt = table.DoubtOutliers
 	kind.Headers = words("type, types, kind, category, art, typ, kategorie, tipo, 类型")
 	kind.Titles = slices.Concat(kind.Titles, words("public, public holiday, statutory, gesetzlich, paid, optional, closed, 是否放假, 安排"))
 	kind.Know = when(table.OneOf(words("public, public holiday, bank, bank holiday, national holiday, federal holiday, statutory, "+

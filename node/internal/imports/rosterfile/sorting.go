@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 // sortedRows applies what the sorting columns of a file say to its rows.
@@ -22,18 +20,18 @@ type sortedRows struct {
 	remarks  []table.Witness // the unused columns of a list of holidays
 }
 
-// sort settles what the sorting columns of a file mean, or returns the questions as a *table.Error.
+// sort settles what the sorting columns of a file mean.
 func (in Import) sort(ctx context.Context, kind roster.Kind, r *table.Reader) (*sortedRows, error) {
 	sorters, err := in.sorters(ctx, kind, r)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.Sort(ctx, sorters...); err != nil {
+	if err := r.Sort(ctx, lacksOf(kind, r), sorters...); err != nil {
 		return nil, err
 	}
 	rows := &sortedRows{kind: kind, calendar: in.calendar}
 	if kind == roster.Holidays {
-		rows.remarks = r.Witnesses(func(string) bool { return true })
+		rows.remarks = r.Unused()
 	}
 	hasLeavers := slices.ContainsFunc(r.Report().Questions, func(q table.Question) bool {
 		return slices.ContainsFunc(q.Values, func(v table.Value) bool { return v.Meaning == meansLeft })
@@ -59,18 +57,6 @@ func (in Import) sorters(ctx context.Context, kind roster.Kind, r *table.Reader)
 		v := in.newResolver(ctx, kind)
 		return append(absenceSorters(r, v.setUp()), kindSorter(r, v)), v.err
 	}
-}
-
-// remember stores the new answers of an import that was no dry run.
-func (in Import) remember(ctx context.Context, learned []table.Answer) error {
-	if in.Change.DryRun || len(learned) == 0 {
-		return nil
-	}
-	request := &change.Request{Company: in.Change.Company, By: in.Request.By, StatesAsked: in.Request.StatesAsked}
-	if _, err := in.Store.Apply(ctx, request, change.ImportAnswers{Answers: learned}); err != nil {
-		return fmt.Errorf("the rows are imported, but the answers are not remembered; import the file again: %w", err)
-	}
-	return nil
 }
 
 // editedCells gives a column another value, or hides the column if that value is empty.
@@ -132,16 +118,13 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	if r.Field("remove") == "yes" {
 		return nil
 	}
-	if meaning, value := line.MeansBy(absenceTopic); meaning == meansUnknown {
-		return punch.InvalidField("status", "must be approved, pending, rejected or cancelled, is %.64q; correct it, or explain it with --means", value)
-	}
 	return skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar)
 }
 
 func skipMarked(line *table.Row, topics ...string) error {
 	for _, topic := range topics {
 		if meaning, value := line.MeansBy(topic); meaning == meansSkip {
-			return skipped(fmt.Sprintf("the line is marked %q; if it was imported earlier, delete it with yes in the column remove", value))
+			return table.Skipping(fmt.Sprintf("the line is marked %q; if it was imported earlier, delete it with yes in the column remove", value))
 		}
 	}
 	return nil
@@ -161,7 +144,7 @@ func (s *sortedRows) employee(r *row, line *table.Row) error {
 	}
 	meaning, value := line.MeansBy(employmentTopic)
 	if meaning == meansSkip {
-		return skipped(fmt.Sprintf("the line is marked %q", value))
+		return table.Skipping(fmt.Sprintf("the line is marked %q", value))
 	}
 	if meaning != meansLeft || r.Field("active_to") != "" {
 		return nil

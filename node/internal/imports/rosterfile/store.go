@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -32,20 +34,11 @@ type Store interface {
 	ImportAnswers(ctx context.Context, company string) ([]table.Answer, error)
 	// WithLastDay returns the employees whose latest employment has an end.
 	WithLastDay(ctx context.Context, company string) ([]string, error)
-	// LeaveDays returns the working days that each stretch covers.
-	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]float64, error)
-}
-
-// Apply makes a change as the import's actor. The request's If-Match is checked only until a batch changes something,
-// because that batch also changes the version.
-func (in Import) Apply(ctx context.Context, how roster.Change, c change.Change) (*change.Plan, error) {
-	request := *in.Request
-	request.Change = how
-	plan, err := in.Store.Apply(ctx, &request, c)
-	if err == nil && len(plan.History) > 0 {
-		in.Request.IfMatch = ""
-	}
-	return plan, err
+	// LeaveDays returns what each stretch counts for.
+	LeaveDays(ctx context.Context, company string, list []ledger.Stretch) ([]ledger.Count, error)
+	TakenIDs(ctx context.Context, company string, among []string) (badges, erased []string, err error)
+	HeldRows(ctx context.Context, company string) ([]held.Row, error)
+	SaveHeldRows(ctx context.Context, by access.Actor, company string, put, gone []held.Row) error
 }
 
 // batch is a change that consists of entries of one kind, such as change.Badges.
@@ -54,13 +47,10 @@ type batch[T any] interface {
 	change.Change
 }
 
-// saverOf returns the function that stores entries as a change of the type B.
-func saverOf[B batch[T], T any](in Import) saver[T] {
-	return func(ctx context.Context, how roster.Change, entries []T) ([]roster.Outcome, error) {
-		plan, err := in.Apply(ctx, how, B(entries))
-		if err != nil {
-			return nil, err
-		}
-		return plan.Outcomes, nil
-	}
+// jobOf returns the beginning of a job that stores its entries as a change of the type B.
+func jobOf[B batch[T], T any]() Job[T] { return Job[T]{Change: As[B]} }
+
+// As is a Job.Change for entries that make a change as they are.
+func As[B batch[T], T any](_ context.Context, entries []T, _ bool) (change.Change, error) {
+	return B(entries), nil
 }

@@ -22,7 +22,7 @@ type Store interface {
 	ListCompanies(ctx context.Context, after string, limit int) ([]store.Company, error)
 }
 
-var schema = table.Schema{Columns: []table.Column{
+var schema = table.Schema{Name: "companies", Columns: []table.Column{
 	{Name: "company", Required: true, Type: table.ID, Fallback: []string{"ID", "Code", "Empresa", "Código", "Firma", "Mandant"},
 		Words: []string{"Company ID", "Company code", "Company number", "ID de empresa", "Código de empresa", "Firmen-ID", "Firmennummer", "Mandantennummer"}},
 	{Name: "name", Required: true, Fallback: []string{"Empresa", "Firma"},
@@ -166,7 +166,7 @@ func (in *importer) readLines(ctx context.Context, lines *table.Reader) error {
 func (in *importer) take(l *table.Row) {
 	in.result.Lines++
 	c := store.Company{ID: l.Field("company"), Name: l.Field("name"), HomeRegion: l.Field("home_region"), TimeZone: l.Field("time_zone")}
-	err := l.Err
+	err := cmp.Or(in.result.Report.Judge(l.Doubts...), l.Err)
 	if err == nil {
 		err = c.Validate(in.deps.Regions)
 	}

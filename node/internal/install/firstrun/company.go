@@ -14,7 +14,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
-	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/node/punch"
@@ -129,16 +128,13 @@ func Invite(ctx context.Context, db *store.DB, by access.Actor, company, id stri
 func addPerson(ctx context.Context, db *store.DB, by access.Actor, company string, person roster.Employee, setupDone bool) error {
 	// The profile must say that set-up is unfinished before the person is added, because a company with an employee
 	// otherwise counts as set up.
-	in, err := rosterfile.Begin(ctx, db, change.Request{Company: company, By: by}, time.Now())
-	if err != nil {
-		return err
-	}
+	request := &change.Request{Company: company, By: by}
 	if !setupDone {
-		if _, err := in.Apply(ctx, in.Change, change.Company{Profile: settings.ProfilePatch{SetupDone: new(false)}}); err != nil {
+		if _, err := db.Apply(ctx, request, change.Company{Profile: settings.ProfilePatch{SetupDone: new(false)}}); err != nil {
 			return err
 		}
 	}
-	plan, err := in.Apply(ctx, in.Change, change.Employees{person})
+	plan, err := db.Apply(ctx, request, change.Employees{person})
 	if err != nil {
 		return err
 	}

@@ -118,3 +118,6 @@ type Stretch struct {
 	Employee string
 	Absences []attendance.Absence
 }
+
+// Count is what a Stretch counts for under the person's work pattern.
+type Count struct{ Days, Hours float64 }

@@ -12,6 +12,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/internal/zone"
 	"github.com/punchclock/punchclock/node/punch"
@@ -96,12 +97,13 @@ func (s State) String() string { return [...]string{"unchanged", "created", "cha
 type Outcome struct {
 	State State
 	Err   error
-	// Warning says how the entry affects other entries, such as `replaces "leave" (full)`.
-	Warning string
-	// WarningField is the field that the warning is about, if not the date.
-	WarningField string
-	// Days are the days of leave that the warning puts in doubt.
-	Days float64
+	// Findings say how the entry affects other records. Each message reads well after a description of the entry.
+	Findings []table.Finding
+}
+
+// Remark adds a finding.
+func (o *Outcome) Remark(code table.Code, format string, args ...any) {
+	o.Findings = append(o.Findings, table.Found(code, format, args...))
 }
 
 // Cell is an optional value of an entry. If Set is false, the stored value stays as it is.

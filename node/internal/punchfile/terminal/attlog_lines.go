@@ -6,9 +6,6 @@ import (
 	"errors"
 	"io"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
@@ -21,22 +18,8 @@ type Lines struct {
 	buf    []byte
 }
 
-// NewLines decodes UTF-8, with or without a byte order mark, and UTF-16 with a byte order mark. Bytes that are not UTF-8
-// stay as they are, so that their line can be refused.
-func NewLines(file io.Reader) *Lines {
-	raw := bufio.NewReader(file)
-	start, _ := raw.Peek(3) // a read error is left for Next to report
-	var in io.Reader = raw
-	switch {
-	case bytes.HasPrefix(start, []byte("\xEF\xBB\xBF")):
-		_, _ = raw.Discard(3) // cannot fail, because Peek has buffered the bytes
-	case bytes.HasPrefix(start, []byte("\xFF\xFE")):
-		in = transform.NewReader(raw, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder())
-	case bytes.HasPrefix(start, []byte("\xFE\xFF")):
-		in = transform.NewReader(raw, unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder())
-	}
-	return &Lines{in: bufio.NewReader(in)}
-}
+// NewLines reads a file as table.Decoded does.
+func NewLines(file io.Reader) *Lines { return &Lines{in: bufio.NewReader(table.Decoded(file, ""))} }
 
 // Number returns the number of the last line, as an editor counts, from 1.
 func (l *Lines) Number() int { return l.number }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -174,6 +175,11 @@ type Punch struct {
 type Refusal struct {
 	Line int
 	Err  error
+	// Employee and Date say whose shift a row of a table is, as far as that can be read.
+	Employee string
+	Date     attendance.Date
+	// NoShift says that the row is refused because it is no work.
+	NoShift bool
 }
 
 func (r *Refusal) Error() string { return fmt.Sprintf("line %d: %v", r.Line, r.Err) }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
@@ -47,16 +48,13 @@ func Open(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Op
 	if shape.first {
 		return openAttlog(file, cfg)
 	}
-	if shape.found && punchSchema.HasChineseHeader(string(headOf(file))) {
+	if shape.found && hasForeignHeader(file) {
 		// Release 0.4 knows no Chinese headers, so it may have imported a terminal's bare users and times as ATTLOG.
 		shape.header = true
 		shape.coded = shape.coded || (!shape.more && needsTerminal(cfg) == nil)
 	}
 	r, err := newTableReader(ctx, file, cfg, opts)
-	fault, _ := errors.AsType[*table.Error](err)
 	switch {
-	case fault != nil && fault.Code == table.UnusedColumn && !shape.coded:
-		return nil, err
 	case err != nil && (shape.coded || (shape.found && !shape.header)):
 		return openAttlog(file, cfg)
 	case err != nil || !shape.coded:
@@ -71,6 +69,11 @@ func Open(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Op
 		"give --format=csv to go by the header, or --format=attlog if it was imported that way before")
 }
 
+func hasForeignHeader(file *io.SectionReader) bool {
+	first, _ := NewLines(fromStart(file)).Next() // the pass over the whole file reports a failure
+	return len(splitFields(first)) > 1 && !strings.Contains(first, ":") && strings.ContainsFunc(first, func(r rune) bool { return r >= utf8.RuneSelf })
+}
+
 func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opts table.Options) (*Reader, error) {
 	cfg.Format = CSV
 	unnamed := needsTerminal(cfg)
@@ -83,6 +86,9 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 	if err := checked.Validate(); err != nil {
 		return nil, err
 	}
+	if people, ok := opts.People.(*table.TimecardPeople); ok {
+		opts.Remembered = people.Company().Answers
+	}
 	t, err := openTable(ctx, file, cfg.Zone == nil, opts)
 	if err == nil && t.Has("user") && !t.userIsName {
 		err = unnamed
@@ -90,6 +96,7 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 	if err != nil {
 		return nil, err
 	}
+	t.isLog = !t.Has("out") && (t.Has("user") || cfg.Source != table.TimecardSource)
 	return &Reader{cfg: cfg, table: t, seen: make(map[punch.ID]int32)}, nil
 }
 
@@ -185,6 +192,9 @@ func (r *Reader) Report() *table.Report {
 	}
 	return r.table.Report()
 }
+
+// IsLog reports whether the file comes from a time clock. Its punches are evidence, and are recorded even if they count for nobody yet.
+func (r *Reader) IsLog() bool { return r.table == nil || r.table.isLog }
 
 // SkippedHeader returns the line of an ATTLOG file that Next has skipped as its header, or 0.
 func (r *Reader) SkippedHeader() int { return r.header }

@@ -87,7 +87,8 @@ type Reader struct {
 	seen  map[punch.ID]int32 // how many lines had each event, by its id with a Counter of 0
 	count int
 	text  string
-	row   []Punch // the punches of the current timecard row that Next has not returned yet
+	shift openShift
+	ready []result // what Next has not returned yet of the rows that have been read
 
 	exported   bool // the ATTLOG file may have a header, and words for states
 	header     int
@@ -167,45 +168,6 @@ func (r *Reader) nextAttlog() (line int, in record, refused, err error) {
 		in.text = text
 		return line, in, refused, nil
 	}
-}
-
-func (r *Reader) nextTable() (Punch, error) {
-	for len(r.row) == 0 {
-		l, err := r.table.Next()
-		if err != nil {
-			r.table.totals.Finish()
-			return Punch{}, err
-		}
-		records, refused := r.table.records(&l)
-		if len(records) == 0 {
-			r.reportDropped(&l)
-		}
-		report := r.table.Report()
-		if refused == nil && len(records) == 0 {
-			reason := "no punches"
-			if table.LeftOut(&l) {
-				reason = "its type or status means skip"
-			}
-			r.table.compare(&l, nil)
-			report.Rows--
-			report.Skipped = append(report.Skipped, table.Skipped{Line: l.Number, Reason: reason})
-			continue
-		}
-		r.count++
-		if refused == nil {
-			r.row, refused = r.punchesOf(records, l.Number)
-		}
-		// The whole row is refused, because a shift without its break would look complete.
-		if refused != nil {
-			r.row = nil
-			r.table.card.Forget()
-			return Punch{}, &Refusal{Line: l.Number, Err: refused}
-		}
-		r.table.compare(&l, r.row)
-	}
-	p := r.row[0]
-	r.row = r.row[1:]
-	return p, nil
 }
 
 func isControl(c rune) bool { return (c < ' ' && c != '\t') || c == 0x7f }

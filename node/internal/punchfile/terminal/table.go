@@ -57,7 +57,7 @@ func (t *punchTable) record(row *table.Row) (in record, err error) {
 		return in, err
 	}
 	in.note = cmp.Or(row.Field("note"), in.note)
-	if id := row.Field("id"); id != "" && t.ids {
+	if id := row.Field("id"); id != "" && t.hasPunchIDs {
 		if in.id, err = punch.ParseID(id); err != nil {
 			return in, fmt.Errorf("%w; add --map id= to leave the column out", err)
 		}

@@ -2,7 +2,6 @@ package terminal
 
 import (
 	"context"
-	"errors"
 	"io"
 	"maps"
 	"slices"
@@ -11,8 +10,8 @@ import (
 )
 
 // openTimesInDates opens a table that lacks columns of times, because its columns of dates have the times too. It returns nil for
-// any other table, and an error only if the dates of such a table need an order.
-func openTimesInDates(ctx context.Context, file *io.SectionReader, opts table.Options, headers []string) (*table.Reader, error) {
+// any other table.
+func openTimesInDates(ctx context.Context, file *io.SectionReader, opts table.Options, headers []string) *table.Reader {
 	for _, dates := range []map[string]string{{"in": "in_date", "out": "out_date"}, {"time": "date"}} {
 		mapped := make(map[string]string)
 		for times, column := range dates {
@@ -23,23 +22,15 @@ func openTimesInDates(ctx context.Context, file *io.SectionReader, opts table.Op
 		if len(mapped) < len(dates) {
 			continue
 		}
-		maps.Copy(mapped, opts.Map)
 		timed := opts
-		timed.Map = mapped
-		// The order of the dates does not matter for telling whether they have times.
-		trial := timed
-		trial.DateOrder = table.DMY
-		rows, err := table.Open(ctx, fromStart(file), punchSchema, trial)
+		timed.Implied = merged(opts.Implied, mapped)
+		rows, err := table.Open(ctx, fromStart(file), punchSchema, timed)
 		lacksTimes := func(times string) bool { return !rows.HasTimes(times) }
-		if err != nil || slices.ContainsFunc(slices.Collect(maps.Keys(dates)), lacksTimes) {
-			continue
-		}
-		rows, err = table.Open(ctx, fromStart(file), punchSchema, timed)
-		if e, ok := errors.AsType[*table.Error](err); err == nil || (ok && e.Code == table.AmbiguousDateOrder) {
-			return rows, err
+		if err == nil && !slices.ContainsFunc(slices.Collect(maps.Keys(dates)), lacksTimes) {
+			return rows
 		}
 	}
-	return nil, nil
+	return nil
 }
 
 // headerOf returns the header that stands for a column of the schema, or "".
@@ -50,4 +41,11 @@ func headerOf(name string, headers []string) string {
 		return headers[i]
 	}
 	return ""
+}
+
+func merged(first, second map[string]string) map[string]string {
+	all := make(map[string]string)
+	maps.Copy(all, first)
+	maps.Copy(all, second)
+	return all
 }

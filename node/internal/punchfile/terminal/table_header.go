@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,6 +19,7 @@ import (
 var personColumns = []string{"employee", "user", "name", "last_name", "first_name", "payroll_id"}
 
 var punchSchema = table.Schema{
+	Name: "punches", Excluding: []string{"employee", "user", "name"}, Excluded: []string{"employee", "user"},
 	Columns: slices.Concat([]table.Column{
 		{Name: "employee", Type: table.ID, Words: employeeHeaders},
 		{Name: "user", Type: table.ID, Words: userHeaders},
@@ -50,14 +50,17 @@ func onePerRow(has func(string) bool) bool { return has("time") && !has("out") }
 // punchTable is a table of punches, with what the whole file says about its columns.
 type punchTable struct {
 	*table.Reader
-	own        bool // the file has Punchclock's own header "kind", so earlier releases may have imported it
-	ids        bool // the column id holds punch ids, not the row numbers of another program
-	codes      bool // a number in the column kind is a terminal's state
-	outIsBreak bool
-	userIsName bool // the column user holds names, as in the exports of Toggl and Clockify
-	ownZones   bool // each person's times are in that person's zone
+	own         bool // the file has Punchclock's own header "kind", so earlier releases may have imported it
+	isLog       bool
+	hasPunchIDs bool // the column id holds punch ids, not the row numbers of another program
+	codes       bool // a number in the column kind is a terminal's state
+	outIsBreak  bool
+	userIsName  bool // the column user holds names, as in the exports of Toggl and Clockify
+	ownZones    bool // each person's times are in that person's zone
 
-	people      table.People // may be nil
+	people      table.People    // may be nil
+	ids         *table.IDs      // may be nil
+	found       []table.Finding // about the person of the last row
 	name        table.NameWitness
 	withdrawals table.Withdrawals
 	totals      *table.Totals
@@ -67,35 +70,25 @@ type punchTable struct {
 }
 
 func openTable(ctx context.Context, file *io.SectionReader, ownZones bool, opts table.Options) (*punchTable, error) {
-	mapped := make(map[string]string)
-	// If the user has mapped one column that identifies people, the other id columns are not detected.
-	if opts.Map["employee"] != "" || opts.Map["user"] != "" || opts.Map["name"] != "" {
-		mapped["employee"] = ""
-		mapped["user"] = ""
-	}
 	if !ownZones {
-		mapped["zone"] = ""
+		opts.Implied = map[string]string{"zone": ""}
 	}
-	maps.Copy(mapped, opts.Map)
-	opts.Map = mapped
+	opts.UsualOrder = usualOrder(file)
 	opts.MaxBytes = cmp.Or(opts.MaxBytes, MaxFileBytes)
 	opts.MaxRows = cmp.Or(opts.MaxRows, MaxFileLines)
 
-	file, encoding := alignHeader(file)
+	file = alignHeader(file)
 	rows, err := openRows(ctx, file, opts)
 	if err != nil {
 		return nil, err
 	}
 	t := &punchTable{Reader: rows, people: opts.People, ownZones: ownZones}
-	if named := t.byNames(file, opts.Map); named != nil {
-		opts.Map = named
+	if named := t.byNames(file); named != nil {
+		opts.Implied = merged(opts.Implied, named)
 		t.Reader = nil // its text can be collected during the second reading
 		if t.Reader, err = openRows(ctx, file, opts); err != nil {
 			return nil, err
 		}
-	}
-	if encoding != "" {
-		t.Report().Encoding = encoding
 	}
 	return t, t.examine(ctx, opts.DateOrder)
 }
@@ -103,13 +96,9 @@ func openTable(ctx context.Context, file *io.SectionReader, ownZones bool, opts 
 // openRows opens a table, and settles the doubts about it that need no question.
 func openRows(ctx context.Context, file *io.SectionReader, opts table.Options) (*table.Reader, error) {
 	rows, err := table.Open(ctx, fromStart(file), punchSchema, opts)
-	if settlesMonthFirst(file, err) {
-		opts.DateOrder = table.MDY
-		return table.Open(ctx, fromStart(file), punchSchema, opts)
-	}
 	if e, ok := errors.AsType[*table.Error](err); ok && e.Code == table.MissingColumn {
-		if timed, err := openTimesInDates(ctx, file, opts, e.Candidates); timed != nil || err != nil {
-			return timed, err
+		if timed := openTimesInDates(ctx, file, opts, e.Candidates); timed != nil {
+			return timed, nil
 		}
 	}
 	if e, ok := errors.AsType[*table.Error](err); ok && e.Code == table.AmbiguousSheet {
@@ -140,6 +129,7 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	t.card.DateOrder = cmp.Or(order, detected)
 	if people, ok := t.people.(*table.TimecardPeople); ok {
 		t.card.Undoing = people.Undoing
+		t.ids = people.IDs(t.Reader, "employee")
 	}
 	t.name = t.NameWitness()
 	t.activities = t.Activities()
@@ -147,7 +137,7 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 		t.withdrawals = t.Withdrawals()
 	}
 	t.survey(ctx)
-	t.totals = t.Totals(&t.card.Sample)
+	t.totals = t.Totals(t.card.Sample)
 	if people, ok := t.people.(*table.TimecardPeople); ok && people.Totals != nil {
 		people.Totals(t.totals)
 	}
@@ -161,12 +151,6 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	if err := t.checkTime(); err != nil {
 		return err
 	}
-	if err := t.CheckUnused(ctx, t.lacks()...); err != nil {
-		return err
-	}
-	if err := t.CheckLaterPair(); err != nil {
-		return err
-	}
 	if err := t.totals.CheckUnpunched(ctx); err != nil {
 		return err
 	}
@@ -176,8 +160,7 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 // sort reads or asks about the columns that give a row's type, job or site.
 func (t *punchTable) sort(ctx context.Context) error {
 	company := new(table.TimecardCompany)
-	people, known := t.people.(*table.TimecardPeople)
-	if known && (len(t.Report().Ignored) > 0 || slices.ContainsFunc([]string{"entry_type", "break_type", "job", "site"}, t.Has)) {
+	if people, known := t.people.(*table.TimecardPeople); known {
 		company = people.Company()
 	}
 	sorters := company.Sorters()
@@ -193,17 +176,9 @@ func (t *punchTable) sort(ctx context.Context) error {
 		}
 	}
 	if (t.Has("break_start") || t.Has("break_length")) && !t.Has("break_type") {
-		last := "break_length"
-		if t.Has("break_end") {
-			last = "break_end"
-		}
-		sorters = append(sorters, table.GuessedBreakPay(t.HeaderAfter(last)))
+		sorters = append(sorters, table.UnknownBreakPay())
 	}
-	for i := 0; t.card.Undoing && i < len(sorters); i++ {
-		sorters[i].Doubt = table.DoubtNone // an earlier release may have recorded those rows
-	}
-	t.Recall(company.Answers)
-	if err := t.Sort(ctx, sorters...); err != nil {
+	if err := t.Sort(ctx, table.PunchLacks(t.Has), sorters...); err != nil {
 		return err
 	}
 	for _, column := range []string{"job", "site"} {
@@ -242,20 +217,20 @@ var (
 )
 
 // alignHeader removes the extra tabs that some terminals' GLG log files put into their header to align it on a screen.
-// The rows lack those tabs, so the columns would not match. If it changes the content, it also returns the original
-// encoding.
-func alignHeader(file *io.SectionReader) (aligned *io.SectionReader, encoding string) {
-	if head := headOf(file); !bytes.Contains(bytes.ReplaceAll(head[:min(len(head), 256)], []byte{0}, nil), []byte("\t\t")) {
-		return file, ""
-	}
-	text, encoding, _ := table.ReadText(fromStart(file), MaxFileBytes) // table.Open reports the same error
-	tabs := func(line string) int { return strings.Count(strings.TrimSpace(line), "\t") }
-	m := paddedHeader.FindStringSubmatch(text)
+// The rows lack those tabs, so the columns would not match.
+func alignHeader(file *io.SectionReader) *io.SectionReader {
+	head, _ := io.ReadAll(table.Decoded(bytes.NewReader(headOf(file)), "")) // table.Open reports a failure
+	tabs := func(line []byte) int { return bytes.Count(bytes.TrimSpace(line), []byte("\t")) }
+	m := paddedHeader.FindSubmatch(head)
 	if m == nil || tabs(m[1]) <= tabs(m[2]) {
-		return file, ""
+		return file
 	}
-	text = tabRun.ReplaceAllString(strings.TrimSpace(m[1]), "\t") + text[len(m[1]):]
-	return io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), encoding
+	text, err := io.ReadAll(table.Decoded(fromStart(file), ""))
+	if err != nil {
+		return file
+	}
+	text = append(tabRun.ReplaceAll(bytes.TrimSpace(m[1]), []byte("\t")), text[len(m[1]):]...)
+	return io.NewSectionReader(bytes.NewReader(text), 0, int64(len(text)))
 }
 
 func (t *punchTable) match(column string) table.Match {
@@ -296,7 +271,7 @@ func (t *punchTable) survey(ctx context.Context) {
 	kind := t.match("kind")
 	id := t.match("id")
 	t.own = strings.EqualFold(kind.Header, "kind")
-	t.ids = t.own || id.By == "map"
+	t.hasPunchIDs = t.own || id.By == "map"
 	t.codes = kind.By == "map" || (among(codeHeaders, kind.Header) && (t.Has("user") || table.Fold(kind.Header) == "punchstate"))
 	if t.own {
 		return
@@ -304,13 +279,13 @@ func (t *punchTable) survey(ctx context.Context) {
 	for row, err := t.Next(); err == nil && ctx.Err() == nil; row, err = t.Next() {
 		t.card.Observe(&row)
 		t.outIsBreak = t.outIsBreak || among(zkTimeWords, row.Field("kind"))
-		if text := row.Field("id"); text != "" && !t.ids {
+		if text := row.Field("id"); text != "" && !t.hasPunchIDs {
 			_, err := punch.ParseID(text)
-			t.ids = err == nil
+			t.hasPunchIDs = err == nil
 		}
 	}
 	t.Rewind()
-	if !t.ids {
+	if !t.hasPunchIDs {
 		t.reportUnused("id")
 	}
 }

@@ -1,9 +1,7 @@
 package terminal
 
 import (
-	"errors"
 	"io"
-	"maps"
 	"regexp"
 	"slices"
 
@@ -35,20 +33,18 @@ func fromStart(file *io.SectionReader) io.Reader {
 	return table.Streamed{SectionReader: io.NewSectionReader(file, 0, file.Size())}
 }
 
-// settlesMonthFirst reports whether err asks for a date order that the file's program is known to use.
-func settlesMonthFirst(file *io.SectionReader, err error) bool {
-	e, ok := errors.AsType[*table.Error](err)
-	if !ok || e.Code != table.AmbiguousDateOrder {
-		return false
+// usualOrder returns the order of dates that the file's program is known to write, or "".
+func usualOrder(file *io.SectionReader) table.DateOrder {
+	if head := headOf(file); toastExport.Match(head) || squareExport.Match(head) {
+		return table.MDY
 	}
-	head := headOf(file)
-	return toastExport.Match(head) || squareExport.Match(head)
+	return ""
 }
 
 // byNames returns a map of columns under which people are found by name, and only then by id, if the timecard has the
 // ids of another program beside the names. It returns nil for all files that earlier releases could read, whose punches
 // must stay with the same people.
-func (t *punchTable) byNames(file *io.SectionReader, given map[string]string) map[string]string {
+func (t *punchTable) byNames(file *io.SectionReader) map[string]string {
 	if !t.Has("out") || t.people == nil {
 		return nil
 	}
@@ -65,6 +61,5 @@ func (t *punchTable) byNames(file *io.SectionReader, given map[string]string) ma
 	default:
 		return nil
 	}
-	maps.Copy(mapped, given)
 	return mapped
 }

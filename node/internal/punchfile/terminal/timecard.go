@@ -14,6 +14,7 @@ import (
 
 // records reads a row, which in a timecard holds any number of punches.
 func (t *punchTable) records(row *table.Row) (list []record, err error) {
+	t.found = nil
 	if e, ok := errors.AsType[*table.Error](row.Err); ok {
 		if t.Has("out") && (e.Code == table.TotalsRow || e.Code == table.RepeatedHeader) {
 			return nil, nil
@@ -75,10 +76,10 @@ func stamped(in record, stamps []table.TimecardStamp, rowNote string) (list []re
 
 // reportDropped calls table.TimecardPeople.Dropped for a row that has made no punches. A row whose person or times cannot
 // be read is passed over, because it is not imported anyway.
-func (r *Reader) reportDropped(row *table.Row) {
+func (r *Reader) reportDropped(row *table.Row) (reported bool) {
 	people, ok := r.table.people.(*table.TimecardPeople)
 	if !ok || people.Dropped == nil || !r.table.Has("out") {
-		return
+		return false
 	}
 	// A reader of its own keeps this row from advancing the counters in the ids of later rows.
 	aside := Reader{cfg: r.cfg, seen: make(map[punch.ID]int32)}
@@ -86,12 +87,13 @@ func (r *Reader) reportDropped(row *table.Row) {
 		aside.cfg.Repeated = RepeatedFirst
 	}
 	punches, err := aside.punchesOf(r.table.droppedRecords(row), row.Number)
-	if err != nil {
-		return
+	if err != nil || slices.ContainsFunc(slices.Concat(row.Doubts, r.table.found), r.table.Report().Stops) {
+		return false
 	}
 	for _, p := range punches {
 		people.Dropped(p.Line, p.Employee, p.Kind, p.At)
 	}
+	return len(punches) > 0
 }
 
 func (t *punchTable) droppedRecords(row *table.Row) []record {
@@ -148,30 +150,6 @@ func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
 	return punches, nil
 }
 
-// compare checks the punches of a timecard's row, of which there may be none, against what else the row says.
-func (t *punchTable) compare(row *table.Row, punches []Punch) {
-	if row.Err != nil || table.LeftOut(row) {
-		return
-	}
-	if !t.Has("out") {
-		for i := range punches {
-			t.totals.AddListed(row, punches[i].Employee, punches[i].At)
-		}
-		return
-	}
-	if len(punches) == 0 {
-		t.totals.Skip(row)
-		return
-	}
-	t.activities.Check(row, punches[len(punches)-1].At.Sub(punches[0].At))
-	if slices.ContainsFunc(punches, func(p Punch) bool { return p.Kind == punch.In || p.Kind == punch.Out }) {
-		t.totals.Begin(row, punches[0].Employee, punches[0].At)
-	}
-	for i := range punches {
-		t.totals.Add(punches[i].Kind, punches[i].At)
-	}
-}
-
 func nameIn(row *table.Row) string {
 	employee := row.Field("employee")
 	user := row.Field("user")
@@ -181,9 +159,10 @@ func nameIn(row *table.Row) string {
 
 // person reads who punched.
 func (t *punchTable) person(row *table.Row) (in record, err error) {
-	in.employee = row.Field("employee")
+	in.employee, t.found = t.ids.Match(row.Field("employee"), t.name.In(row))
 	in.user = row.Field("user")
 	switch name := nameIn(row); {
+	case t.found != nil:
 	case t.userIsName || (!t.Has("employee") && !t.Has("user")):
 		in.user = ""
 		in.employee, err = t.find(name, row.Field("payroll_id"))
@@ -200,6 +179,9 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 	}
 	if people, ok := t.people.(*table.TimecardPeople); ok && err == nil {
 		err = people.CheckName(in.employee, t.name.In(row))
+	}
+	if err == nil && in.user == "" && t.found == nil && !t.isLog {
+		t.found = t.ids.Unknown(in.employee)
 	}
 	return in, err
 }
@@ -237,18 +219,4 @@ func (t *punchTable) find(name, payrollID string) (string, error) {
 		}
 	}
 	return id, err
-}
-
-// lacks describes the missing columns that an unrecognised column must not resemble; see table.Reader.CheckUnused. A file
-// with the column kind is not checked, because it already says whether each punch is in or out.
-func (t *punchTable) lacks() []table.Lack {
-	switch {
-	case t.Has("kind"):
-		return nil
-	case t.Has("out"):
-		return table.TimecardLacks(t.Has)
-	}
-	return append(table.TimecardLacks(t.Has), table.Lack{Column: "kind", What: "directions", Fits: func(word string) bool {
-		return !slices.Contains([]punch.Kind{"", punch.Auto}, kindOfWord(word))
-	}})
 }

@@ -74,6 +74,8 @@ type Overlap struct {
 	Zone     string   `json:"zone"`
 	Before   []Stored `json:"before"`
 	After    []Stored `json:"after"` // empty if the row is not work
+	// Beside says that the shifts only begin on the same date, so that both could be right.
+	Beside bool `json:"beside,omitzero"`
 	// MoreBefore counts the overlapped punches that Before leaves out.
 	MoreBefore int `json:"more_before,omitzero"`
 	// LosesCorrection says that replacing the shift voids a punch that a manager has corrected, and the correction with it.
@@ -85,10 +87,12 @@ type Comparison struct {
 	Overlaps []Overlap
 	// Stale lists the punches of the overlapped shifts that the file lacks, each with the line that replaces it.
 	Stale []terminal.Punch
+	// StaleBeside is the same for the Overlaps that are only Beside.
+	StaleBeside []terminal.Punch
 	// Unlabelled counts the shifts that were imported without the job or site that the file gives them. They are no
 	// Overlaps unless the mode is Replace, because release 0.4 read neither, and its imports must stay repeatable.
 	Unlabelled int
-	// BesideLive lists the lines that overlap punches that no timecard has recorded, including those that a manager has
+	// BesideLive lists the lines with new punches that overlap punches that no timecard has recorded, including those that a manager has
 	// added. Those are never replaced.
 	BesideLive []int
 	// Untouched lists the imported shifts that the file neither repeats nor overlaps.
@@ -144,7 +148,7 @@ func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode
 		if near, err = v.near(live, row); err != nil {
 			return Comparison{}, err
 		}
-		if slices.ContainsFunc(near, row.overlaps) {
+		if slices.ContainsFunc(near, row.overlaps) && slices.ContainsFunc(row, func(p terminal.Punch) bool { return !c.counts[p.ID] }) {
 			c.BesideLive = append(c.BesideLive, row[0].Line)
 		}
 	}
@@ -155,6 +159,7 @@ func (v *Voids) Compare(punches, dropped []terminal.Punch, stored []Stored, mode
 		}
 		c.judgeDropped(row, near)
 	}
+	c.judgeDates(shiftsOf(punches, startsRow), earlier)
 	c.Untouched = c.unclaimed(earlier)
 	return c.Comparison, nil
 }
@@ -334,6 +339,38 @@ func (c *comparison) judge(row, before shift, inFile map[punch.ID]bool) {
 	if differs || (adds && ends == 2) {
 		c.Overlaps = append(c.Overlaps, c.overlap(row[0].Line, before, row, zone))
 	}
+}
+
+// judgeDates notes the imported shifts that the file lacks, but that begin on a date which it lists for the person. A corrected file may
+// have moved such a shift to other hours, and then both would be paid.
+func (c *comparison) judgeDates(rows, earlier shifts) {
+	var zones []*time.Location
+	listed := make(map[attendance.Date]shift)
+	for _, row := range slices.Backward(rows) {
+		start := c.local(&row[0])
+		listed[attendance.DateOf(start)] = row
+		if !slices.Contains(zones, start.Location()) {
+			zones = append(zones, start.Location())
+		}
+	}
+	overlapped := c.Stale
+	c.Stale = nil
+	for _, old := range earlier {
+		for _, zone := range zones {
+			row := listed[attendance.DateOf(old[0].At.In(zone))]
+			if row == nil || c.local(&row[0]).Location() != zone || slices.ContainsFunc(old, func(p terminal.Punch) bool { return c.claimed[p.ID] }) {
+				continue
+			}
+			for _, p := range old {
+				c.markStale(p, row[0].Line, zone)
+			}
+			o := c.overlap(row[0].Line, old, row, zone)
+			o.Beside = true
+			c.Overlaps = append(c.Overlaps, o)
+		}
+	}
+	c.StaleBeside = c.Stale
+	c.Stale = overlapped
 }
 
 // judgeDropped notes an Overlap if a row that is not work overlaps imported shifts. It spares those that another row has

@@ -19,6 +19,7 @@ var (
 type Index struct {
 	ids   map[string]string // the nameKey of each person
 	names map[string][]string
+	loose map[string][]string // the ids by their looseKey
 }
 
 // Add adds a person.
@@ -26,12 +27,14 @@ func (p *Index) Add(id, name string) {
 	if p.ids == nil {
 		p.ids = make(map[string]string)
 		p.names = make(map[string][]string)
+		p.loose = make(map[string][]string)
 	}
 	if p.Has(id) {
 		return
 	}
 	key := nameKey(name)
 	p.ids[id] = key
+	p.loose[looseKey(id)] = append(p.loose[looseKey(id)], id)
 	if key != "" {
 		p.names[key] = append(p.names[key], id)
 	}
@@ -41,6 +44,30 @@ func (p *Index) Add(id, name string) {
 func (p *Index) Has(id string) bool {
 	_, known := p.ids[id]
 	return known
+}
+
+// IsEmpty reports whether the roster has nobody.
+func (p *Index) IsEmpty() bool { return len(p.ids) == 0 }
+
+// Nearly returns the only id that differs from a text in letter case or leading zeros. It returns "" if there is none, or if someone
+// has exactly that text as an id.
+func (p *Index) Nearly(text string) string {
+	if ids := p.loose[looseKey(text)]; len(ids) == 1 && text != "" && !p.Has(text) && !p.Has(Whole(text)) {
+		return ids[0]
+	}
+	return ""
+}
+
+func looseKey(id string) string { return strings.TrimLeft(strings.ToLower(Whole(id)), "0") }
+
+// SharesName reports whether a name has all the words of a person's name, or only some of them and no others.
+func (p *Index) SharesName(id, name string) bool {
+	own := strings.Fields(p.ids[id])
+	other := strings.Fields(nameKey(name))
+	if len(other) < len(own) {
+		own, other = other, own
+	}
+	return len(own) > 0 && !slices.ContainsFunc(own, func(word string) bool { return !slices.Contains(other, word) })
 }
 
 // CheckName returns an error if a name that stands beside someone's id is another person's. A name that nobody has proves

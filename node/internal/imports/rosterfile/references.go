@@ -1,14 +1,12 @@
 package rosterfile
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
@@ -17,31 +15,28 @@ import (
 // maxSuggestions bounds the unknown names of an import that get a suggestion, since each is compared with all known ones.
 const maxSuggestions = 100
 
-// Warning is an entry that was imported and that a person should look at. An unknown name is no reason to refuse an
-// entry, because files come in any order.
-type Warning struct {
-	Number     int // as in Refusal
-	Field      string
-	Detail     string
-	Suggestion string // a known name that is nearly the same; empty without one
-	unit       string
-}
-
-func (w Warning) String() string {
-	return fmt.Sprintf("%s %d: warning: %s", cmp.Or(w.unit, "line"), w.Number, w.Detail)
-}
-
 // reference is a name in an entry that refers to a record of another kind, such as the schedule of an assignment.
 type reference struct {
 	kind roster.Kind
 	name string
 }
 
-var unknownName = map[roster.Kind]struct{ field, problem string }{
-	roster.Employees: {"employee", "is not in the roster"},
-	roster.Schedules: {"schedule", "does not exist"},
-	roster.Holidays:  {"calendar", "has no holidays"},
-	roster.Settings:  {"calendar", "is not used by the settings or any schedule"},
+var unknownName = map[roster.Kind]struct {
+	field, problem string
+	doubt          table.Code
+}{
+	roster.Employees: {"employee", "is not in the roster", table.UnknownEmployee},
+	roster.Schedules: {"schedule", "does not exist", table.UnknownSchedule},
+	roster.Holidays:  {"calendar", "has no holidays", table.UnknownCalendar},
+	roster.Settings:  {"calendar", "is not used by the settings or any schedule", table.UnknownCalendar},
+}
+
+// references checks that the names in the entries of one import exist.
+type references[T any] struct {
+	Import
+	names   map[roster.Kind][]string // all known names, once one has been missing
+	unknown map[reference]string     // names that the roster lacks, with their suggestions
+	next    func(context.Context, []*Item[T]) error
 }
 
 // referencesOf returns the names that an entry refers to. A removal has none, because removing is how an entry with a
@@ -71,15 +66,15 @@ func referencesOf(entry any) (list []reference) {
 
 // findUnknown notes the names in the batch that the roster lacks. It reads all names of a kind only when it needs a
 // suggestion, so a correct request stays cheap in a large company.
-func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
+func (i *references[T]) findUnknown(ctx context.Context, batch []*Item[T]) error {
 	// The cache of unknown names is trimmed, because every line of a large file may have a different one. A name that is
 	// dropped is looked up again when it recurs.
 	maps.DeleteFunc(i.unknown, func(_ reference, suggestion string) bool {
-		return suggestion == "" && len(i.unknown) > tally.MaxWarnings
+		return suggestion == "" && len(i.unknown) > table.MaxRefused
 	})
 	wanted := make(map[roster.Kind][]string)
-	for n := range batch {
-		for _, r := range referencesOf(&batch[n]) {
+	for _, item := range batch {
+		for _, r := range referencesOf(&item.Entries[0]) {
 			if _, noted := i.unknown[r]; !noted && !slices.Contains(wanted[r.kind], r.name) {
 				wanted[r.kind] = append(wanted[r.kind], r.name)
 			}
@@ -106,7 +101,7 @@ func (i *importer[T]) findUnknown(ctx context.Context, batch []T) error {
 	return nil
 }
 
-func (i *importer[T]) noteUnknown(kind roster.Kind, missing []string) {
+func (i *references[T]) noteUnknown(kind roster.Kind, missing []string) {
 	if kind == roster.Holidays && len(i.names[kind]) == 0 {
 		return // a new company imports its holidays last, and that import checks the calendar
 	}
@@ -119,37 +114,30 @@ func (i *importer[T]) noteUnknown(kind roster.Kind, missing []string) {
 	}
 }
 
-// warnOf adds the warnings about a line that is stored.
-func (i *importer[T]) warnOf(item tally.Item[T], o roster.Outcome) {
-	line := item.Lines[0]
-	for _, r := range referencesOf(&item.Entries[0]) {
-		suggestion, unknown := i.unknown[r]
-		if !unknown {
-			continue
+// check implements Job.Check. A company that has nobody in its roster knows people only by their ids, and a calendar is named before
+// it has holidays, so those are only noted unless a known name is nearly the same.
+func (i *references[T]) check(ctx context.Context, batch []*Item[T]) error {
+	if err := i.findUnknown(ctx, batch); err != nil {
+		return err
+	}
+	for _, item := range batch {
+		for _, r := range referencesOf(&item.Entries[0]) {
+			suggestion, unknown := i.unknown[r]
+			if !unknown {
+				continue
+			}
+			text := unknownName[r.kind]
+			f := table.Finding{Code: text.doubt, Value: r.name, Message: fmt.Sprintf("%s %q %s", text.field, r.name, text.problem)}
+			if suggestion != "" {
+				f.Message += fmt.Sprintf("; did you mean %q?", suggestion)
+			} else if text.doubt == table.UnknownCalendar || (r.kind == roster.Employees && len(i.names[r.kind]) == 0) {
+				f.Code = table.Code(text.field)
+			}
+			item.checked = append(item.checked, f)
 		}
-		text := unknownName[r.kind]
-		detail := fmt.Sprintf("%s %q %s", text.field, r.name, text.problem)
-		if suggestion != "" {
-			detail += fmt.Sprintf("; did you mean %q?", suggestion)
-		}
-		i.warn(Warning{Number: line, Field: text.field, Detail: detail, Suggestion: suggestion})
 	}
-	if o.Warning != "" {
-		i.loop.Warn(tally.DoubtOf(o, line, "this entry"))
+	if i.next == nil {
+		return nil
 	}
-}
-
-// warnOnce adds a warning unless an earlier line has caused one with the same text.
-func (i *importer[T]) warnOnce(number int, w Warning) {
-	if key := digestOf(w.Detail); i.seen[key] == 0 {
-		i.seen[key] = int32(number)
-		w.Number = number
-		i.warn(w)
-	}
-}
-
-func (i *importer[T]) warn(w Warning) {
-	i.loop.Warn(tally.Warning{
-		Line: w.Number, Code: table.Code(w.Field), Value: w.Suggestion, Message: w.Detail, Suggestion: w.Suggestion,
-	})
+	return i.next(ctx, batch)
 }
