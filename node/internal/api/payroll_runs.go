@@ -122,6 +122,7 @@ type wireChecklist struct {
 	payroll.Marked
 	OwnPay       payroll.OwnPayItems `json:"own_pay,omitzero"`
 	Misplaced    rezone.List         `json:"misplaced_punches,omitzero"`
+	Held         *wireHeldRows       `json:"held_rows,omitzero"`
 	Unanswered   payroll.Questions   `json:"unanswered,omitzero"`
 	Debts        payroll.Debts       `json:"bank_debts,omitzero"`
 	EndsAt       string              `json:"ends_at"`
@@ -150,7 +151,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 			Run: r.Run, wireComplete: covering(closing.Reports(), settled).wireComplete,
 			EndsAt: timesheet.LocalTime(end, r.co.location(r.To)), Ended: !end.After(c.at.Truncate(time.Minute)),
 			Computing: closing.Computing(settled), PreviousOpen: r.calendar.Skipped(r.Run),
-			Checklist: open.Checklist, Marked: open.Marked, Adjusted: open.Adjusted,
+			Checklist: open.Checklist, Marked: open.Marked, Adjusted: open.Adjusted, Held: c.heldRows(open.Held),
 		}
 		for date := r.From - 1; date <= r.To; date++ { // a night shift follows the rules of the date on which it starts
 			w.OutsideShift = w.OutsideShift || r.co.On(date).OutsideShift != nil

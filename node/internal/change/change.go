@@ -47,7 +47,7 @@ var _ = []Change{
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
-	TimeDecision{}, ImportParts{}, Rezone{}, Rates{}, WageOptions{}, Upgrade{},
+	TimeDecision{}, ImportParts{}, Rezone{}, Rates{}, WageOptions{}, Upgrade{}, HeldRows{}, HeldDismissal{},
 }
 
 // Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
@@ -113,14 +113,16 @@ func (r *Request) selves() []string {
 func actionOf(c Change) auth.Action {
 	switch c := c.(type) {
 	case ImportAnswers:
-		return c.action()
+		return importRight(c.Kind)
+	case HeldRows:
+		return importRight(c.kind())
 	case Shifts, ImportedShifts, Pattern, Drafts, Publication, WorkLimits, OpenShift, ClaimDecision:
 		return rights.MakeCorrection
 	case LeaveRequest, LeaveDecision, ShiftOffer, OfferWithdrawal, ShiftClaim, Correction:
 		return rights.RequestCorrection
 	case CorrectionDecision, TimeDecision, ImportParts, Rezone, SignOff, SignOffWithdrawal:
 		return rights.DecideRequest
-	case Period:
+	case Period, HeldDismissal:
 		return rights.ClosePeriods
 	case Roles:
 		return rights.AssignRoles

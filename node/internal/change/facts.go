@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/leave"
@@ -97,6 +98,7 @@ type Needs struct {
 	// Reopening asks whether a day of a period has an adjustment, and for Facts.Unsettled.FoldsPending alone.
 	Reopening *payperiod.Period
 	SignOffs  RunPeople
+	Held      bool // asks for all rows that imports have held back
 }
 
 // Facts is what the store has loaded under the company's lock. A field that the Needs did not ask for has the value that
@@ -181,6 +183,7 @@ type Records struct {
 	SignOffs    map[SignOffKey]payroll.SignOff
 	Wages       map[string]wages.Rates   // by employee
 	WageOptions map[string]wages.Options // has at most the key wages.Document
+	Held        held.Documents
 }
 
 // DayKey identifies a record that has a date. Employee is empty if the record belongs to the whole company.
@@ -231,7 +234,7 @@ func (r *Records) clone() Records {
 	return Records{
 		clone(r.People), clone(r.Badges), clone(r.Assignments), clone(r.Shifts), clone(r.Absences), clone(r.Leave),
 		clone(r.Holidays), clone(r.Schedules), clone(r.Settings), clone(r.Documents), clone(r.Entries), clone(r.Rota),
-		clone(r.Corrections), clone(r.Periods), clone(r.Grants), clone(r.SignOffs), clone(r.Wages), clone(r.WageOptions),
+		clone(r.Corrections), clone(r.Periods), clone(r.Grants), clone(r.SignOffs), clone(r.Wages), clone(r.WageOptions), clone(r.Held),
 	}
 }
 

@@ -1,14 +1,10 @@
 package change
 
 import (
-	"cmp"
 	"encoding/json/v2"
 	"fmt"
 	"slices"
 
-	"github.com/punchclock/punchclock/node/internal/access/auth"
-	"github.com/punchclock/punchclock/node/internal/access/rights"
-	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/plumbing/etag"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
@@ -28,10 +24,6 @@ type ImportAnswers struct {
 	Replace bool
 	// Kind is the import that has learned the answers, if any. Whoever may make that import may have them remembered.
 	Kind string
-}
-
-func (a ImportAnswers) action() auth.Action {
-	return cmp.Or(map[string]auth.Action{held.Wages: rights.ManageWages, "shifts": rights.MakeCorrection}[a.Kind], rights.WriteRoster)
 }
 
 func (ImportAnswers) needs() (Needs, error) {

@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
@@ -53,6 +54,8 @@ type Plan struct {
 	Corrections []Delta[attendance.ID, correction.Entry]
 	Periods     []Delta[string, payperiod.Period]
 	SignOffs    []Delta[SignOffKey, payroll.SignOff]
+	Held        []Delta[held.Key, held.Document]
+	HeldMonths  map[string]bool // whether each month in Held still has rows
 
 	// Changed wages.
 
@@ -83,6 +86,7 @@ type Plan struct {
 	Correction correction.Entry // set by a Correction or a CorrectionDecision
 	Period     PeriodResult     // set by a Period
 	Rezoned    Rezoned          // set by a Rezone
+	Dismissed  Dismissed        // set by a HeldDismissal
 	Layouts    payroll.Layouts  // set by a Layout, to all of the company's layouts
 }
 
@@ -146,6 +150,7 @@ func (d *decision) derive() {
 	p.Wages = diff(old.Wages, next.Wages, d.wagesChanged)
 	p.WageOptions = diff(old.WageOptions, next.WageOptions, d.wageOptionsChanged)
 	p.Documents = diff(old.Documents, next.Documents, d.documentChanged)
+	d.deriveHeld()
 	// The earliest version of the settings also applies before its own date. So when a company stores its first version,
 	// the defaults are stored as an earlier one, which keeps the old days as they were.
 	if _, replaced := next.Settings[attendance.MinDate]; len(old.Settings) == 0 && len(p.Settings) > 0 && !replaced {

@@ -29,7 +29,7 @@ var (
 	Kinds = append(slices.Clone(ProfileKinds),
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
-		"import_answers", "restore_review", "restore", "restore_wait", "closing_request", "company closing",
+		"import_answers", "held_rows", "held_rows_dismissed", "restore_review", "restore", "restore_wait", "closing_request", "company closing",
 		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", PunchesKind, WagesKind)
 )
 
@@ -71,6 +71,9 @@ var shown = map[string][]string{
 	"retention":        {"months", "before"},
 	"api_key":          {"key_state", "scopes"},
 	"inspection":       {"label", "what", "from", "to"},
+
+	"held_rows":           {"held", "released"},
+	"held_rows_dismissed": {"dismissed"},
 }
 
 // Describe fills in e from the subject and document of an audit row that is not a Record. e.Kind and e.Employee must

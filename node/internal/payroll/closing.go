@@ -5,6 +5,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 	"github.com/punchclock/punchclock/node/punch"
@@ -56,6 +57,8 @@ type OpenPoints struct {
 	// Checklist and Marked are empty for a closed run.
 	Checklist Checklist
 	Marked    Marked
+	// Held has the rows that imports have held back, also in a closed run.
+	Held held.Summary
 	// Adjusted says that days of a closed run have adjustments, which keeps it from being reopened.
 	Adjusted bool
 }

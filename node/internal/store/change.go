@@ -43,6 +43,9 @@ func (db *DB) Apply(ctx context.Context, r *change.Request, c change.Change) (*c
 		a.folded = make(map[string]bool)
 	}
 	l := controlLane
+	if needs.Held { // reading and writing the rows of a large company can take seconds
+		l = backgroundLane
+	}
 	if _, isUpgrade := c.(change.Upgrade); isUpgrade {
 		l = backgroundLane
 		if a.unrecorded, err = db.findUnrecorded(db.readsOf(ctx, r.Company), board.Selection{}); err != nil {
@@ -202,6 +205,9 @@ func (db *DB) writePlan(ctx context.Context, v *companyView, by access.Actor, pl
 		}
 	}
 	if err := v.writeWages(plan); err != nil {
+		return err
+	}
+	if err := v.writeHeld(plan); err != nil {
 		return err
 	}
 	for _, roles := range plan.Grants {

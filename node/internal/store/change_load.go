@@ -52,6 +52,7 @@ func (l *factLoader) load(ctx context.Context, n *change.Needs) error {
 	l.queueWages(n)
 	l.queuePeriods(n)
 	l.queueSignOffs(n.SignOffs)
+	l.queueHeld(n)
 	l.queueRoles(n)
 	if n.Layouts {
 		l.v.queueDocument(change.LayoutsDocument, &l.Layouts)

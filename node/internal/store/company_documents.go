@@ -17,6 +17,8 @@ const putCompanyDocumentSQL = `INSERT INTO company_documents (crdb_region, compa
 	VALUES ($1::text::crdb_internal_region, $2, $3, $4, $5) ON CONFLICT (crdb_region, company_id, name)
 	DO UPDATE SET document = excluded.document, rules_version = excluded.rules_version WHERE company_documents.document <> excluded.document`
 
+const deleteCompanyDocumentSQL = `DELETE FROM company_documents AS d WHERE HERE(d) AND d.name = $4`
+
 // Document decodes one of a company's named JSON documents. Without such a document, into stays as it is.
 func (db *DB) Document(ctx context.Context, home, company, name string, look board.Look, into any) (age time.Duration, err error) {
 	return db.readCompany(ctx, home, company, look, func(ctx context.Context, v *companyView) error { return v.last().document(ctx, name, into) })
@@ -47,7 +49,7 @@ func (v *companyView) decode(table string, into any, q *pgx.QueuedQuery) *pgx.Qu
 
 // deleteDocument reports whether the document existed. The caller must hold the company's lock.
 func (v *companyView) deleteDocument(ctx context.Context, name string) (bool, error) {
-	n, err := v.exec(ctx, `DELETE FROM company_documents AS d WHERE HERE(d) AND d.name = $4`, name)
+	n, err := v.exec(ctx, deleteCompanyDocumentSQL, name)
 	return n > 0, err
 }
 

@@ -56,7 +56,7 @@ var companyTables = []companyTable{
 	{"leave_requests", "employee_id, request_id", ofEmployee, removed, `t.to_date < ` + older},
 	{"employee_documents", "employee_id, name", ofEmployee, removed,
 		`((` + isEntry + ` OR ` + isRotaEntry + ` OR ` + isConfirmation + ` OR ` + isSignOff + ` OR ` + isImport + ` OR ` + isSubtotal + `
-			OR ` + isBank + `) AND ` + entryDate + ` < $4::date OR ` + isPayList + ` AND (` + entryJSON + `->>'from')::date < $4::date)`},
+			OR ` + isBank + ` OR ` + isHeld + `) AND ` + entryDate + ` < $4::date OR ` + isPayList + ` AND (` + entryJSON + `->>'from')::date < $4::date)`},
 	{"notices", "employee_id, notice", ofEmployee, removed, `t.made_at < $4::date`},
 	{"corrections", "employee_id, work_date, correction_id", ofEmployee, removed,
 		`t.work_date < ` + older + ` AND t.made_at < ` + older + ` AND coalesce(t.span_until, t.made_at) < ` + older},

@@ -86,6 +86,7 @@ func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		open = payroll.OpenPoints{}
 		v.queueUnsettled(run.From, run.To, &open.Unsettled)
+		db.queueHeldSummary(v, run.From, run.To, &open.Held)
 		if run.State == payroll.Closed {
 			v.queueRunAdjusted(run, &open.Adjusted)
 			return nil

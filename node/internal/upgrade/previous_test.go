@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/rota"
 	"github.com/punchclock/punchclock/node/internal/seal"
@@ -72,6 +73,7 @@ var documents = map[string]any{
 	"employee_documents/bank:settled:":   bank.Settled{},
 	"employee_documents/pay:":            payable.Record{},
 	"employee_documents/entry:":          ledger.Entry{},
+	"employee_documents/held:":           held.Document{},
 	"employee_documents/import:":         undo.Record{},
 	"employee_documents/leave_closing":   leave.Closing{},
 	"employee_documents/rota:":           rota.Document{},

@@ -18,6 +18,7 @@ const (
 	SenderTeams      Feature = "sender_teams"
 	MisplacedPunches Feature = "misplaced_punches"
 	LayoutExcludes   Feature = "layout_excludes"
+	HeldRows         Feature = "held_rows"
 	// PayLists is the list that a closing freezes, and with it the settled hours of banked overtime.
 	PayLists Feature = "pay_lists"
 )
@@ -44,6 +45,10 @@ var Table = []Row{
 	{Feature: SenderTeams, Members: senderTeamsInDays, Columns: []string{"punches.sender_teams"}},
 	{Feature: MisplacedPunches, Routes: []string{"POST /v1/pay-runs/misplaced-punches"}},
 	{Feature: LayoutExcludes, Members: []string{"company_documents/export_layouts.*.excludes"}},
+	{
+		Feature: HeldRows, Members: []string{"employee_documents/held:", "company_documents/held:"},
+		Routes: []string{"POST /v1/imports/held", "POST /v1/pay-runs/held-rows/dismiss"},
+	},
 	{Feature: PayLists, Members: []string{
 		"employee_documents/pay:", "employee_documents/bank:settled:", "employee_documents/bank:kept:", "employee_documents/bank:paid:.offsets",
 		"statements.pay",

@@ -150,6 +150,10 @@ var errands = []errand{
 			body: `{"records":[{"import":"0123456789abcdef01234567","employee":"ivan","punches":"AZAAAAAAcACAAAAAAAAAAA=="}]}`,
 		},
 	}},
+	{"dismissing held rows", []step{
+		{line: "POST /v1/imports/held", body: `{"hold":[{"kind":"punches","employee":"ivan","date":"{-2}","hours":8}]}`},
+		{line: "POST /v1/pay-runs/held-rows/dismiss?date={-2}", body: `{"latest":"{2}T00:00:00Z"}`},
+	}},
 }
 
 const (

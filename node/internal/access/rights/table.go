@@ -235,10 +235,11 @@ var Table = map[string]Right{
 	ClosePeriods: {
 		Roles: Roles{Manager: Company, Payroll: Company, Operator: Company},
 		Operations: Operations{
-			"GET /v1/pay-runs/adjustments":  {closePayRuns},
-			"GET /v1/pay-runs/checklist":    {closePayRuns},
-			"PUT /v1/periods/{period}":      {closePayRuns},
-			"GET /v1/periods/{period}/seal": {closePayRuns},
+			"GET /v1/pay-runs/adjustments":        {closePayRuns},
+			"GET /v1/pay-runs/checklist":          {closePayRuns},
+			"POST /v1/pay-runs/held-rows/dismiss": noKey,
+			"PUT /v1/periods/{period}":            {closePayRuns},
+			"GET /v1/periods/{period}/seal":       {closePayRuns},
 		},
 	},
 	// The list of employees has each person's name, team, site, jobs, periods of employment and opening flexitime balance, and
@@ -283,8 +284,11 @@ var Table = map[string]Right{
 			"PUT /v1/leave-allowances":                             noKey,
 			"GET /v1/imports":                                      noKey,
 			"POST /v1/imports":                                     noKey,
+			"GET /v1/imports/held":                                 noKey,
+			"POST /v1/imports/held":                                noKey,
 			"POST /v1/imports/impact":                              noKey,
 			"POST /v1/imports/parts":                               noKey,
+			"GET /v1/imports/taken-ids":                            noKey,
 			"POST /v1/leave-balances/import":                       {managePeople},
 			"POST /v1/punch-files":                                 noKey,
 			"POST /v1/roster/absences":                             {managePeople},

@@ -77,6 +77,41 @@ paths:
                   own: {type: integer, description: "The caller's own punches, which are left to another manager unless the company allows `self_approval`."}
                   more: {type: boolean, description: The request stopped after ten seconds. Send it again.}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/pay-runs/held-rows/dismiss:
+    post:
+      operationId: dismissHeldRows
+      tags: [Payroll]
+      summary: Take the rows that imports have held back off a run's checklist
+      description: |
+        Dismisses `held_rows` of an open or closed run, all of them or those of one kind. No hours change, and importing the file
+        again holds its rows again. A caller can dismiss the kinds that they may import: `wages` needs `payroll` or an owner, and
+        the other kinds need a manager of the whole company. The answer is `conflict` if one of the rows was held after `latest`.
+      parameters:
+        - {name: date, in: query, description: Any date of the run; today by default., schema: {type: string, format: date}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [latest]
+              properties:
+                kind: {$ref: "#/components/schemas/ImportKind"}
+                latest: {type: string, format: date-time, description: The member `latest` of the checklist's `held_rows`.}
+      responses:
+        "200":
+          description: What this request has done.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [dismissed, own, forbidden]
+                properties:
+                  dismissed: {type: integer}
+                  own: {type: integer, description: "The caller's own rows, which are left to somebody else unless the company allows `self_approval`."}
+                  forbidden: {type: integer, description: The rows that are left because the caller may not import their kind.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/pay-runs/adjustments:
     get:
       operationId: listPayRunAdjustments
@@ -154,6 +189,7 @@ components:
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         misplaced_punches: {$ref: "#/components/schemas/MisplacedPunches"}
+        held_rows: {$ref: "#/components/schemas/HeldRows"}
         unanswered:
           type: object
           description: The saved layouts whose export of this run would be refused. A closed run has it too.
@@ -199,6 +235,33 @@ components:
             incomplete: {type: boolean, description: "The search failed or took too long, so items may be missing."}
             sole_manager: {type: string, description: "The only person who has held a manager's, an owner's or a payroll role since the run began."}
             first: {type: array, maxItems: 1000, description: Changes come before punches., items: {$ref: "#/components/schemas/OwnPayItem"}}
+    HeldRows:
+      type: object
+      description: The rows with dates in the run that imports have held back, and that were neither imported nor dismissed since. A closed run has it too.
+      required: [count, hours, latest, kinds, may_dismiss, first]
+      properties:
+        count: {type: integer}
+        hours: {type: number}
+        latest: {type: string, format: date-time, description: When the newest row was held.}
+        kinds: {type: object, description: The number of rows of each kind., additionalProperties: {type: integer}}
+        may_dismiss: {type: array, description: The kinds that the caller may dismiss., items: {$ref: "#/components/schemas/ImportKind"}}
+        first: {type: array, maxItems: 20, description: The earliest rows. Rows of `wages` are only counted., items: {$ref: "#/components/schemas/HeldRow"}}
+    HeldRow:
+      type: object
+      description: What one kind of import has held back for a person's date. `kind`, `employee` and `date` identify it.
+      required: [kind, date]
+      properties:
+        kind: {$ref: "#/components/schemas/ImportKind"}
+        employee: {type: string, description: "It need not be on the roster, and is absent from a row about nobody, such as a holiday."}
+        name: {type: string, readOnly: true, description: Only in a checklist.}
+        date: {type: string, format: date}
+        line: {type: integer, minimum: 0, description: The first of its lines in the file.}
+        code: {type: string, description: Names the doubt.}
+        hours: {type: number}
+        made_at: {type: string, format: date-time, description: The node sets it.}
+    ImportKind:
+      type: string
+      enum: [punches, employees, badges, assignments, holidays, absences, shifts, balances, wages]
     MisplacedPunches:
       type: object
       description: |

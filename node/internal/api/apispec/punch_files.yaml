@@ -117,6 +117,69 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/held:
+    get:
+      operationId: listHeldRows
+      tags: [Punches]
+      summary: Read the rows that imports of punches have held back
+      description: |
+        `punchclock punches import` reads them to find those that its file releases. For operators and managers of the whole company.
+      parameters:
+        - {name: after, in: query, description: The member `next` of the page before., schema: {type: string}}
+      responses:
+        "200":
+          description: A page of rows.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows]
+                properties:
+                  rows: {type: array, items: {$ref: "#/components/schemas/HeldRow"}}
+                  next: {type: string}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: changeHeldRows
+      tags: [Punches]
+      summary: Put rows of a file of punches on their pay run's checklist, or take them off
+      description: |
+        `punchclock punches import` sends up to 10,000 rows at a time, all of the kind `punches`. A row in `hold` replaces the stored
+        row of its person and date, even if it is in `release` too. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                hold: {type: array, items: {$ref: "#/components/schemas/HeldRow"}}
+                release: {type: array, description: Rows that were imported or skipped on purpose., items: {$ref: "#/components/schemas/HeldRow"}}
+      responses:
+        "204": {description: The changes are stored.}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/imports/taken-ids:
+    get:
+      operationId: findTakenIDs
+      tags: [Punches]
+      summary: Find the ids that are badges, or that belonged to erased people
+      description: |
+        An import never takes such an id for a person whose id differs only in letter case or leading zeros. For operators and
+        managers of the whole company.
+      parameters:
+        - {name: ids, in: query, description: "Up to 1,000 ids, separated by commas.", schema: {type: string}}
+      responses:
+        "200":
+          description: The ids that are taken, compared exactly.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [badges, erased]
+                properties:
+                  badges: {type: array, description: They are or were somebody's badge., items: {type: string}}
+                  erased: {type: array, items: {type: string}}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/imports/parts:
     post:
       operationId: carryOutImportParts

@@ -88,6 +88,8 @@ var textSamples = []struct {
 	{line: "PUT /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
 	{line: "POST /v1/import-answers", body: `{"answers":[{"topic":"employment","header":"Status","value":"Gone","meaning":"left"}]}`},
 	{line: "POST /v1/imports", body: `{"records":[{"import":"0123456789abcdef01234567","employee":"ana","undone":true}]}`},
+	{line: "POST /v1/imports/held", body: `{"hold":[{"kind":"punches","employee":"ana","date":"<0>","code":"unknown_column"}]}`},
+	{line: "POST /v1/pay-runs/held-rows/dismiss", body: `{"kind":"punches","latest":"<9>T00:00:00Z"}`, rule: storesNoText},
 	{line: "POST /v1/imports/impact", body: `{"punches":[{"employee":"ana","id":"$1","kind":"in","at":"<0>T00:00:00Z","source":"file","job":"bar"}],
 		"corrections":[{"id":"$1","employee":"ana","op":"void","target":"$1","work_date":"<0>","reason":"Wrong file"}]}`, rule: storesNoText},
 	{line: "POST /v1/imports/parts", body: `{"parts":[{"employee":"ana","from":"<-1>","to":"<0>","version":"v1",
