@@ -245,7 +245,14 @@ components:
         latest: {type: string, format: date-time, description: When the newest row was held.}
         kinds: {type: object, description: The number of rows of each kind., additionalProperties: {type: integer}}
         may_dismiss: {type: array, description: The kinds that the caller may dismiss., items: {$ref: "#/components/schemas/ImportKind"}}
-        first: {type: array, maxItems: 20, description: The earliest rows. Rows of `wages` are only counted., items: {$ref: "#/components/schemas/HeldRow"}}
+        first:
+          type: array
+          maxItems: 20
+          description: The earliest rows. Rows of `wages` are only counted.
+          items:
+            allOf:
+              - {$ref: "#/components/schemas/HeldRow"}
+              - {type: object, properties: {name: {type: string}}}
     HeldRow:
       type: object
       description: What one kind of import has held back for a person's date. `kind`, `employee` and `date` identify it.
@@ -253,7 +260,6 @@ components:
       properties:
         kind: {$ref: "#/components/schemas/ImportKind"}
         employee: {type: string, description: "It need not be on the roster, and is absent from a row about nobody, such as a holiday."}
-        name: {type: string, readOnly: true, description: Only in a checklist.}
         date: {type: string, format: date}
         line: {type: integer, minimum: 0, description: The first of its lines in the file.}
         code: {type: string, description: Names the doubt.}
