@@ -18,7 +18,7 @@ const groups = [
   ["settings", "schedules", "holidays", "profile", "zone", "import_answers"],
   ["wages"],
   ["sign_offs"],
-  ["period", "rebuild"],
+  ["period", "rebuild", "held_rows", "held_rows_dismissed"],
   ["export", "export_layouts", "employee export"],
   ["inspection"],
   ["api_key"],

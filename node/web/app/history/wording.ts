@@ -10,6 +10,7 @@ import type { Schemas } from "../lib/api";
 import { addDays, calendarName, clock, date, dateRange, dateTime, duration, weekdays } from "../lib/format";
 import { locale } from "../lib/text";
 import { word } from "../lib/words";
+import { t as heldText } from "../payrun/held-texts";
 import { t as access } from "../people/access-texts";
 import { t as people } from "../people/texts";
 import { isDispute, kindName, quantity, term } from "../requests/kinds";
@@ -224,7 +225,9 @@ export function subjectOf({ kind, subject = "" }: Entry, names: Names): string {
           .join(" · "),
       }),
     );
-  if (from && ["export", "rebuild"].includes(kind)) return join(subject.startsWith("sealed statements") && t("sealedFile"), span(from, to));
+  if (from && ["export", "rebuild", "held_rows_dismissed"].includes(kind))
+    return join(subject.startsWith("sealed statements") && t("sealedFile"), span(from, to));
+  if (kind === "held_rows") return heldText.maybe(subject) ?? subject;
   if (kind === "confirmation") return `${kindWord("period")} ${subject}`;
   if (kind === "period") return subject.replace(/ (closed|open)$/, (_, state: "closed" | "open") => ` · ${t(state)}`);
   if (subject.startsWith("kiosk:")) return `${member("kiosk")} ${deviceName(names, subject.slice("kiosk:".length))}`;

@@ -20,6 +20,7 @@ import { ReopenAdvice, restoreSource } from "../today/restored";
 import { isDevice } from "../today/sources";
 import { CloseButton } from "./closing";
 import { Debts, debtsHeading } from "./debts";
+import { Held, heldHeading } from "./held";
 import { LayoutQuestion } from "./layouts";
 import { Misplaced, misplacedHeading } from "./misplaced";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
@@ -64,6 +65,8 @@ function checksOf(list: List, zone: string, me?: string): Check[] {
     const n = list[kind]?.count;
     if (n) checks.push({ text: t(kind, { n }), detail: <Days list={list} kind={kind} /> });
   }
+  const held = list.held_rows;
+  if (held) checks.push({ key: "held", text: heldHeading(held), detail: <Held list={held} run={list.run.from} /> });
   const misplaced = list.misplaced_punches;
   if (misplaced)
     checks.push({ key: "misplaced", text: misplacedHeading(misplaced), detail: <Misplaced list={misplaced} run={list.run.from} /> });

@@ -15,6 +15,7 @@ import { Adjustments } from "./adjustments";
 import { Checklist } from "./checklist";
 import { Closed } from "./closing";
 import { Debts, debtsHeading } from "./debts";
+import { Held, heldHeading } from "./held";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
 import { Seal } from "./seal";
 import { t } from "./texts";
@@ -96,6 +97,11 @@ function Run({ date }: { date: string }): VNode {
             )}
             <Totals run={list.run} options={options} />
             {list.run.state === "closed" ? <Closed list={list} /> : <Checklist list={list} />}
+            {list.run.state === "closed" && list.held_rows && (
+              <Card title={heldHeading(list.held_rows)}>
+                <Held list={list.held_rows} run={list.run.from} />
+              </Card>
+            )}
             {list.run.state === "closed" && ownPay && (
               <Card title={ownPayHeading(ownPay)}>
                 <OwnPay {...ownPay} />

@@ -1,0 +1,75 @@
+// The texts about the rows that imports have held back.
+
+import { texts } from "../lib/text";
+
+export const t = texts({
+  heading: [
+    "1 row was held back by an import|{n} rows were held back by imports",
+    "1 Zeile wurde beim Import zurückgehalten|{n} Zeilen wurden beim Import zurückgehalten",
+    "1 fila quedó retenida al importar|{n} filas quedaron retenidas al importar",
+    "صفوف عُلّقت عند الاستيراد: {n}",
+    "导入时有 {n} 行被暂缓",
+  ],
+  hours: ["{hours} hours", "{hours} Stunden", "{hours} horas", "الساعات: {hours}", "{hours} 小时"],
+  why: [
+    "These rows are not saved, so this run does not include them. Import their file again and answer its questions, or dismiss them if they are not needed.",
+    "Diese Zeilen sind nicht gespeichert und fehlen daher in dieser Abrechnung. Importieren Sie die Datei erneut und beantworten Sie die Fragen, oder verwerfen Sie die Zeilen, wenn sie nicht gebraucht werden.",
+    "Estas filas no están guardadas, así que este periodo no las incluye. Vuelve a importar su archivo y responde a las preguntas, o descártalas si no hacen falta.",
+    "لم تُحفظ هذه الصفوف، لذا لا تشملها هذه الفترة. استورد ملفها مرة أخرى وأجب عن أسئلته، أو تجاهلها إن لم تكن لازمة.",
+    "这些行尚未保存，因此未计入本周期。请重新导入文件并回答其中的问题；如不需要，可将其忽略。",
+  ],
+  punches: ["Punches", "Buchungen", "Fichajes", "التسجيلات", "打卡"],
+  employees: ["People", "Personen", "Personas", "الأشخاص", "员工"],
+  badges: ["Badges", "Ausweise", "Tarjetas", "البطاقات", "工卡"],
+  assignments: ["Work patterns", "Arbeitszeitmodelle", "Horarios de trabajo", "أنماط العمل", "班制"],
+  holidays: ["Holidays", "Feiertage", "Festivos", "العطل الرسمية", "节假日"],
+  absences: ["Time off", "Abwesenheiten", "Ausencias", "الإجازات", "请假"],
+  shifts: ["Shifts", "Schichten", "Turnos", "الورديات", "班次"],
+  balances: ["Balances", "Salden", "Saldos", "الأرصدة", "余额"],
+  wages: ["Wage rates", "Lohnsätze", "Tarifas", "معدلات الأجور", "工资标准"],
+  rows: ["1 row|{n} rows", "1 Zeile|{n} Zeilen", "1 fila|{n} filas", "الصفوف: {n}", "{n} 行"],
+  line: ["line {line}", "Zeile {line}", "línea {line}", "السطر {line}", "第 {line} 行"],
+  ask_payroll: [
+    "Ask payroll or an owner to resolve this.",
+    "Bitten Sie die Lohnbuchhaltung oder einen Inhaber um Klärung.",
+    "Pide a nóminas o a un propietario que lo resuelva.",
+    "اطلب من مسؤول الرواتب أو المالك حلّ ذلك.",
+    "请薪资人员或所有者处理。",
+  ],
+  dismiss: ["Dismiss", "Verwerfen", "Descartar", "تجاهل", "忽略"],
+  dismiss_title: [
+    "Dismiss held-back rows",
+    "Zurückgehaltene Zeilen verwerfen",
+    "Descartar las filas retenidas",
+    "تجاهل الصفوف المعلّقة",
+    "忽略暂缓的行",
+  ],
+  effect: [
+    "These rows leave the checklist without being imported, so nothing in them is paid. The history records who dismissed them. You can still import their file later.",
+    "Diese Zeilen verschwinden aus der Checkliste, ohne importiert zu werden. Nichts daraus wird bezahlt. Der Verlauf zeigt, wer sie verworfen hat. Sie können die Datei später noch importieren.",
+    "Estas filas salen de la lista sin importarse, así que no se paga nada de lo que contienen. El historial registra quién las descartó. Podrás importar su archivo más adelante.",
+    "تُزال هذه الصفوف من القائمة دون استيرادها، فلا يُدفع شيء مما فيها. يحفظ السجل اسم من تجاهلها. ويمكنك استيراد ملفها لاحقًا.",
+    "这些行将从清单中移除且不会导入，其中的内容不会计薪。历史记录会注明操作人。之后仍可导入该文件。",
+  ],
+  changed: [
+    "An import has held back more rows in the meantime. Cancel, and look at the list again.",
+    "Inzwischen hat ein Import weitere Zeilen zurückgehalten. Brechen Sie ab und sehen Sie sich die Liste noch einmal an.",
+    "Mientras tanto, una importación ha retenido más filas. Cancela y revisa la lista de nuevo.",
+    "علّق استيرادٌ صفوفًا أخرى في هذه الأثناء. ألغِ العملية وراجع القائمة مرة أخرى.",
+    "在此期间又有行被暂缓。请取消并重新查看列表。",
+  ],
+  dismissed: [
+    "1 row dismissed|{n} rows dismissed",
+    "1 Zeile verworfen|{n} Zeilen verworfen",
+    "1 fila descartada|{n} filas descartadas",
+    "الصفوف المتجاهَلة: {n}",
+    "已忽略 {n} 行",
+  ],
+  own: [
+    "Somebody else must dismiss your own rows.",
+    "Ihre eigenen Zeilen muss eine andere Person verwerfen.",
+    "Tus propias filas debe descartarlas otra persona.",
+    "يجب أن يتجاهل صفوفك الخاصة شخص آخر.",
+    "您本人的行须由他人忽略。",
+  ],
+});
