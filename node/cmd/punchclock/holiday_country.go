@@ -20,6 +20,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/region"
 )
 

@@ -1,14 +1,14 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"strings"
 
-	"golang.org/x/term"
-
 	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // importFlags are the flags of every command that imports a table.
@@ -16,8 +16,8 @@ type importFlags struct {
 	Map         []string `help:"Say which header holds a column, as in --map 'name=Known as'. '#3' is the third column, and an empty header leaves the column out. Repeat it for each column." placeholder:"COLUMN=HEADER" sep:"none"`
 	Ignore      []string `help:"Leave out a column of the file, by header or as '#3'. Repeat it for each column." placeholder:"HEADER" sep:"none"`
 	Means       []string `help:"Say what a value means in a column that sorts the rows into kinds, as in --means 'Status:T=left'. The value * stands for all that are not understood. The company remembers the answer. Repeat it for each value." placeholder:"HEADER:VALUE=MEANING" sep:"none"`
-	Answer []string `help:"Answer a doubt, as in --answer other_total=keep. An import names the answers to its doubts. Repeat it for each doubt." placeholder:"CODE=ANSWER" sep:"none"`
-	Encoding string `help:"Encoding of a text file that is not UTF-8, such as windows-1252 or gb18030." placeholder:"NAME"`
+	Answer      []string `help:"Answer a doubt, as in --answer other_total=keep. An import names the answers to its doubts. Repeat it for each doubt." placeholder:"CODE=ANSWER" sep:"none"`
+	Encoding    string   `help:"Encoding of a text file that is not UTF-8, such as windows-1252 or gb18030." placeholder:"NAME"`
 	Sheet       string   `help:"Sheet of a workbook, by name or number. Needed only if several sheets have the columns."`
 	DateOrder   string   `help:"Order of day, month and year in dates such as 01/02/2026: dmy, mdy or ymd. Needed only if the dates in the file are ambiguous." placeholder:"ORDER"`
 	RepeatNames bool     `help:"Give each row that names nobody to the person above it, as in a sheet with merged cells. Check first that the file has no shifts that nobody has taken."`

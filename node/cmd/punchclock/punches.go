@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -179,7 +178,7 @@ type punchImport struct {
 	progress *progressbar.ProgressBar // nil until punches are sent
 
 	recorded, refused, held, overlaps int
-	undecided            int // punches whose corrections are only requests
+	undecided                         int // punches whose corrections are only requests
 	// requested is nil until sendParts has stored corrections, and then has the people for whom those are only requests.
 	requested map[string]bool
 	replayed  punchfile.Spool
@@ -212,7 +211,8 @@ func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File, plan 
 	if plan.IsCompared() {
 		compared = plan
 	}
-	return errors.Join(in.run(ctx, file, compared), in.keepHeld(ctx, file))
+	defer in.keepHeld(ctx, file)
+	return in.run(ctx, file, compared)
 }
 
 // newBar returns a progress bar, which is hidden for short files and when every line is printed anyway.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -110,7 +111,6 @@ func outlineShift(punches []undo.Stored) string {
 	}
 	return strings.Join(parts, ", ")
 }
-
 
 // effectOf returns what a plan would do to people's hours. The node folds the days, some people in each request.
 func (in *punchImport) effectOf(ctx context.Context, plan *punchfile.Plan) (*effect.Impact, error) {

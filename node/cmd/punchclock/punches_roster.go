@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os"
 	"strconv"
+	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
@@ -65,7 +66,7 @@ func (s *service) Company(ctx context.Context) (company table.TimecardCompany, e
 		From      attendance.Date       `json:"effective_from"`
 		Zone      string                `json:"zone"`
 		Workplace *attendance.Workplace `json:"workplace"`
-		Longest int `json:"longest_session_minutes"`
+		Longest   int                   `json:"longest_session_minutes"`
 	}
 	versions, err := readEntries[version](ctx, s.api, "settings")
 	if (err == nil && len(versions) == 0) || isForbidden(err) {

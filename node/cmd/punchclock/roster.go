@@ -9,13 +9,13 @@ import (
 	"os"
 	"runtime/debug"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/movein"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -207,7 +207,7 @@ type settingsCommand struct {
 	Company string   `arg:"" help:"Company's id."`
 	File    *os.File `arg:"" optional:"" help:"JSON file with a new version of the settings, - for standard input. Without it, the command prints all versions."`
 	DryRun  bool     `help:"Show what would change, and store nothing."`
-	Answer []string `help:"Answer a doubt, as in --answer unknown_calendar=keep." placeholder:"CODE=ANSWER" sep:"none"`
+	Answer  []string `help:"Answer a doubt, as in --answer unknown_calendar=keep." placeholder:"CODE=ANSWER" sep:"none"`
 }
 
 // Run implements the command.

@@ -8,7 +8,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 func (a *API) movingIn(read movein.Method) handler {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/change/effect"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
@@ -30,9 +31,9 @@ type wirePunchFile struct {
 	Refused []wireRosterRefusal `json:"refused"`
 	Waiting string              `json:"waiting"`
 	File    *table.Report       `json:"file,omitzero"`
-	Causes  []table.Cause        `json:"causes,omitempty"`
-	Doubts []table.Cause `json:"doubts,omitempty"`
-	Held int `json:"held,omitzero"`
+	Causes  []table.Cause       `json:"causes,omitempty"`
+	Doubts  []table.Cause       `json:"doubts,omitempty"`
+	Held    int                 `json:"held,omitzero"`
 	Digest  string              `json:"digest"`
 	Impact  *effect.Impact      `json:"impact,omitzero"`
 

@@ -262,12 +262,12 @@ type wireRosterResult struct {
 	Changed      int                 `json:"changed"`
 	Unchanged    int                 `json:"unchanged"`
 	Refused      []wireRosterRefusal `json:"refused"`
-	Held int `json:"held,omitzero"`
-	Doubts []table.Cause `json:"doubts,omitempty"`
+	Held         int                 `json:"held,omitzero"`
+	Doubts       []table.Cause       `json:"doubts,omitempty"`
 	Skipped      []table.Skipped     `json:"skipped,omitempty"`
 	Warnings     []wireRosterWarning `json:"warnings,omitempty"`
 	MoreWarnings int                 `json:"more_warnings,omitzero"`
-	Causes       []table.Cause        `json:"causes,omitempty"`
+	Causes       []table.Cause       `json:"causes,omitempty"`
 	DryRun       bool                `json:"dry_run,omitzero"`
 	SavedAs      string              `json:"saved_as,omitempty"`
 	File         *table.Report       `json:"file,omitzero"`

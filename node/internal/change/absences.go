@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/leave"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // SlotIDs are the ids under which absences without an id of their own are stored. An employee needs up to four on one

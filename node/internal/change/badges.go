@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/employment"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 // Badges imports holdings, which say who has a badge from when until when.

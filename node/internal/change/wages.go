@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/wages"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -82,7 +83,9 @@ func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outc
 	rates := d.next.Wages[e.Employee]
 	date := cmp.Or(e.From, d.today)
 	jobs := attendance.PostingOn(d.stored.People[e.Employee].Postings, max(date, d.today)).Jobs
-	hasRate := func(job string) bool { return slices.ContainsFunc(rates, func(r wages.Rate) bool { return r.Job == job }) }
+	hasRate := func(job string) bool {
+		return slices.ContainsFunc(rates, func(r wages.Rate) bool { return r.Job == job })
+	}
 	if slices.Equal(jobs, []string{e.Job}) && !hasRate(e.Job) && !listed[[2]string{e.Employee, ""}] {
 		e.Job = ""
 	}

@@ -62,7 +62,7 @@ const (
 	CarriedTaken    Code = "carried"
 	BookedLeave     Code = "booked"
 	BankRate        Code = "bank_rate"
-	BankAdds Code = "bank_adds"
+	BankAdds        Code = "bank_adds"
 	NoPeriod        Code = "period"
 	TwoRates        Code = "two_rates"
 	JobRate         Code = "job_rate"
@@ -141,7 +141,7 @@ var doubts = map[Code]doubt{
 
 	NoUnit:          {forLayout, []answer{{"days", "they are days"}, {"hours", "they are hours"}}},
 	MonthsToCome:    {forLayout, []answer{{"included", "the balance includes those months"}, {Keep, "those months come on top"}}},
-	NotCarried: keeping(never, "it lapses"),
+	NotCarried:      keeping(never, "it lapses"),
 	AfterLastDay:    keeping(forLayout, "deduct the allowance for that time"),
 	OwnAllowance:    {forLayout, []answer{{Keep, "it is the person's allowance in every year"}, {"once", "leave the yearly allowance as it is"}}},
 	LaterLeave:      keeping(forLayout, "deduct the recorded leave from the file's balance"),
@@ -150,7 +150,7 @@ var doubts = map[Code]doubt{
 	CarriedTaken:    {forLayout, []answer{{"spent", "the leave that was taken has used it up first"}, {Keep, "it is what is left of it"}}},
 	BookedLeave:     {forLayout, []answer{{"deducted", "the balance has deducted it"}, {Keep, "the balance has not deducted it"}}},
 	BankRate:        {forLayout, []answer{{"1", "at the normal rate"}, {"1.25", "at 125%"}, {"1.5", "at 150%"}, {"2", "at 200%"}, {"3", "at 300%"}}},
-	BankAdds: keeping(forLayout, "add the file's hours to those"),
+	BankAdds:        keeping(forLayout, "add the file's hours to those"),
 	NoPeriod:        {forValue, []answer{{"hour", "per hour"}, {"week", "per week"}, {"month", "per month"}, {"year", "per year"}}},
 	TwoRates: {forValue, []answer{
 		{"hourly", "only the hourly rate is paid"}, {"salary", "only the salary is paid"}, {Keep, "the salary is paid, and the hourly rate for overtime"},

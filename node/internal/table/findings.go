@@ -76,8 +76,8 @@ const (
 // Findings collects the notes and doubts of one import, and decides whether a row may be stored. The zero value has no answers.
 type Findings struct {
 	// Notes has the first MaxRefused notes, and MoreNotes counts the others.
-	Notes     []Finding `json:"-"`
-	MoreNotes int       `json:"-"`
+	Notes     []Finding `json:"warnings,omitempty"`
+	MoreNotes int       `json:"more_warnings,omitzero"`
 	// Learned has the answers that the company does not remember yet. An import stores them unless it is a dry run.
 	Learned []Answer `json:"learned,omitempty"`
 	// Marked has the verdicts of Mark by their lines.

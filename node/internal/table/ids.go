@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/text/names"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 // IDs ties the employee ids in a file to the roster. Spreadsheets drop leading zeros and people type capitals, so an id that nobody has

@@ -196,17 +196,32 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    Answer:
+      name: answer
+      in: query
+      description: "`CODE=ANSWER`, once for each doubt. The `choices` of a doubt have the values."
+      schema: {type: array, items: {type: string}}
+    Encoding:
+      name: encoding
+      in: query
+      description: The encoding of a text file that is not UTF-8 and has no byte order mark, such as `windows-1252`.
+      schema: {type: string}
+    Ask:
+      name: ask
+      in: query
+      deprecated: true
+      description: It has no effect, because every caller is asked.
+      schema: {type: integer, enum: [1]}
     AskValues:
       name: ask_values
       in: query
-      description: |
-        1 implies `ask`, and also stops the import at a column that only its values suggest, such as one that says whether a break is
-        paid. Without it, such a column gives a warning.
+      deprecated: true
+      description: It has no effect, because every caller is asked.
       schema: {type: integer, enum: [1]}
     RepeatNames:
       name: repeat_names
       in: query
-      description: 1 gives a row that names nobody to the person above it. `file.unnamed` counts such rows.
+      description: 1 gives a row that names nobody to the person above it. It answers the doubt `unnamed`.
       schema: {type: integer, enum: [1]}
     # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
@@ -1010,8 +1025,10 @@ components:
               detail: {type: string, minLength: 1}
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
-        more_warnings: {type: integer, description: Warnings beyond the list.}
-        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        more_warnings: {type: integer, description: Notes beyond the list.}
+        causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}
         saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
@@ -1029,7 +1046,7 @@ components:
         file: {$ref: "#/components/schemas/FileReport"}
         warnings:
           type: array
-          description: Stored entries that need a look, such as those that name an unknown employee, schedule or calendar.
+          description: Notes about stored entries. Whatever could make a result wrong is among `doubts` instead.
           items:
             type: object
             required: [number, field, detail]
@@ -1061,19 +1078,17 @@ components:
         questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
         learned:
           type: array
-          description: The answers in the parameter `means` that the company did not remember before this request.
+          description: The answers in the request that the company did not remember before this request.
           items: {$ref: "#/components/schemas/ImportAnswer"}
         warnings:
           type: array
           description: |
-            The first 1,000 lines that are imported although the file speaks against them. `value` depends on the code. It has the
-            hours that the row will pay, or else that its times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
-            (`overlap`), the company's longest session (`too_long`), a date of a year ago or more (`too_old`), or the header of a
-            column that is not read and has dates (`unused_column`) or may say which breaks are paid (`break_pay`).
+            The first 1,000 notes. With the code `other_pay`, `value` has the hours that the company's rules will pay.
           items: {$ref: "#/components/schemas/FileWarning"}
         more_warnings: {type: integer}
         uncompared: {type: integer, description: "How many rows' totals were compared only with their times, because no preview covered them."}
-        unnamed: {type: integer, description: How many rows name nobody and stand below one that does. See the parameter `repeat_names`.}
+        fields: {type: array, items: {type: string}, description: The columns that the parameter `map` can choose.}
+        recalled: {type: array, items: {type: string}, description: "The parameters that an earlier file with this header has supplied, as `NAME=VALUE`."}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -1094,9 +1109,9 @@ components:
         What is wrong with a file or a line. Codes are stable, and more may be added.
 
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
-          `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
+          `ambiguous_column`, `unknown_sheet`, `ambiguous_sheet`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
-          `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
+          `repeated_entry`, `unknown_person`, `contradiction`, and the code of each doubt.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`, `tangled`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]
@@ -1107,7 +1122,7 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
-        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
+        held: {type: boolean, description: The line is held back by the doubt with this code.}
     TraceID:
       type: string
       description: The trace of the request. Quote it when you ask for help. In a receipt it is the trace of the request that recorded the punch.

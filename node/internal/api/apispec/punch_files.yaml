@@ -12,10 +12,12 @@ paths:
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
-        - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 also returns `impact`.", schema: {type: integer, enum: [1]}}
         - name: confirm
           in: query
           description: |
@@ -343,11 +345,36 @@ components:
         message: {type: string}
         hours: {type: number, description: "By how much pay could be wrong, if that is known."}
         days: {type: number, description: The same for leave.}
-    WarningCause:
+    ImportDoubt:
       type: object
       description: |
-        All warnings with one `code` or `field`, including those beyond the lists. The code `other_total` is divided here: `no_times`
-        is a total without times, and `other_pay` is one that agrees with its times, but not with what the company's rules pay.
+        A question about some rows, which are not stored until it is answered. Send the file again with the `parameter` and the `value` of
+        one of the `choices`. The values in the column of an `unexplained` doubt are among `file.questions`, and `means` explains them.
+        A `dependent` doubt needs no answer of its own.
+      required: [code, rows, examples, lines]
+      properties:
+        code: {type: string}
+        column: {type: string, description: The header that the doubt is about.}
+        rows: {type: integer}
+        hours: {type: number, description: "The hours at stake, if they are known."}
+        days: {type: number, description: The same for leave.}
+        examples: {type: array, description: The three with the most at stake., items: {$ref: "#/components/schemas/FileWarning"}}
+        lines: {type: array, description: The first 50., items: {type: integer}}
+        answer: {type: string, description: "The `name` of the choice that was given or is remembered. Without it, the rows are held back."}
+        choices:
+          type: array
+          items:
+            type: object
+            required: [name, parameter, value, effect]
+            properties:
+              name: {type: string}
+              parameter: {type: string, description: "`answer`, `map`, `ignore`, `date_order`, `encoding`, `repeat_names` or `mode`."}
+              value: {type: string}
+              effect: {type: string, description: "What the answer does, in English."}
+              sample: {type: string, description: "How some of the file's names, or one of its dates, read with this answer."}
+    WarningCause:
+      type: object
+      description: All notes with one `code` or `field`, including those beyond the lists.
       required: [code, rows, examples, lines]
       properties:
         code: {type: string}
@@ -409,7 +436,7 @@ components:
         file: {$ref: "#/components/schemas/FileReport"}
         overlaps:
           type: array
-          description: The shifts of a timecard that differ from what was imported for their time.
+          description: The shifts of a timecard that differ from what was imported for their time or their date.
           items:
             type: object
             required: [line, employee, zone, before, after]
@@ -420,6 +447,7 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              beside: {type: boolean, description: "The shifts only begin on the same date, so `answer=earlier_shift=add` lets both count."}
               more_before: {type: integer, description: "How many overlapped punches `before` leaves out, after the first 16."}
               loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
         lacking:
@@ -433,7 +461,9 @@ components:
               name: {type: string}
               zone: {type: string}
               punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
-        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         parts: {type: array, description: "The corrections, for `POST /v1/imports/parts`.", items: {$ref: "#/components/schemas/ImportPart"}}
         more_lacking: {type: integer}
         digest: {type: string, description: Send it as `confirm`.}

@@ -99,7 +99,9 @@ paths:
             1 is a dry run that also returns `impact`. For settings, schedules and holidays it implies `rebuild`. A key needs the
             scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - name: map
@@ -108,12 +110,12 @@ paths:
           schema: {type: array, items: {type: string}}
         - name: ignore
           in: query
-          description: A header or position to leave out, once for each. This or `map` answers the fault `unused_column`.
+          description: A header or position to leave out, once for each. This or `map` answers the doubt `unused_column`.
           schema: {type: array, items: {type: string}}
         - name: means
           in: query
           description: |
-            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a fault or a report. The value `*` stands for
+            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a report. The value `*` stands for
             all that have no meaning yet. The company remembers the answers, except in a dry run.
           schema: {type: array, items: {type: string}}
         - name: sheet
@@ -255,7 +257,7 @@ components:
       properties:
         topic: {type: string, description: "What the column decides, such as `employment`."}
         header: {type: string, description: "The header, or a position such as `#3`."}
-        required: {type: boolean, description: The file is refused until the values without a `meaning` have one.}
+        required: {type: boolean, description: Rows are held back until their values have a `meaning`.}
         values: {type: array, items: {$ref: "#/components/schemas/FileValue"}}
         meanings: {type: array, items: {$ref: "#/components/schemas/FileMeaning"}}
     FileValue:

@@ -110,7 +110,9 @@ paths:
         - {name: date, in: query, description: The first date of the rates whose rows have none., schema: {type: string, format: date}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}

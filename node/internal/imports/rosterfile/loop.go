@@ -67,7 +67,7 @@ type Job[T any] struct {
 
 // loop is a Job under way.
 type loop[T any] struct {
-	Import
+	in Import
 	Job[T]
 	result   Result
 	findings *table.Findings
@@ -80,7 +80,7 @@ type loop[T any] struct {
 // transaction, and accounts for every line. An import is therefore not atomic: after an error the earlier batches stay stored, and the
 // remedy is to import the file again, which leaves them unchanged.
 func Run[T any](ctx context.Context, in Import, job Job[T]) (Result, error) {
-	l := &loop[T]{Import: in, Job: job, result: Result{Unit: cmp.Or(in.unit, "line")}}
+	l := &loop[T]{in: in, Job: job, result: Result{Unit: cmp.Or(in.unit, "line")}}
 	l.findings = &l.result.Findings
 	if job.File != nil {
 		l.result.Report = job.File.Report()
@@ -173,8 +173,8 @@ func (l *loop[T]) decide(ctx context.Context, items []*Item[T], doubtful bool) e
 	for _, item := range items {
 		entries = append(entries, item.Entries...)
 	}
-	request := *l.Request
-	request.Change = l.Import.Change
+	request := *l.in.Request
+	request.Change = l.in.Change
 	request.DryRun = request.DryRun || doubtful
 	request.Answers = l.findings
 	if doubtful {
@@ -182,17 +182,17 @@ func (l *loop[T]) decide(ctx context.Context, items []*Item[T], doubtful bool) e
 	} else if l.File != nil {
 		request.Withhold = func(outcomes []roster.Outcome) []int { return l.withheld(items, outcomes) }
 	}
-	c, err := l.Job.Change(ctx, entries, request.DryRun)
+	c, err := l.Change(ctx, entries, request.DryRun)
 	if err != nil {
 		return err
 	}
-	plan, err := l.Store.Apply(ctx, &request, c)
+	plan, err := l.in.Store.Apply(ctx, &request, c)
 	if err != nil {
 		return err
 	}
 	// If-Match is checked only until a batch changes something, because that batch also changes the version.
 	if !doubtful && len(plan.History) > 0 {
-		l.Request.IfMatch = ""
+		l.in.Request.IfMatch = ""
 	}
 	outcomes := plan.Outcomes
 	for _, item := range items {
@@ -238,7 +238,7 @@ func (l *loop[T]) account(item *Item[T], o roster.Outcome, plan *change.Plan) {
 	fault := cmp.Or(item.Err, o.Err)
 	for i := range item.Entries {
 		employee, date := l.Subject(&item.Entries[i])
-		row := held.Row{Date: cmp.Or(date, l.Import.Change.Today), Line: cmp.Or(item.Lines...), Hours: item.Hours}
+		row := held.Row{Date: cmp.Or(date, l.in.Change.Today), Line: cmp.Or(item.Lines...), Hours: item.Hours}
 		if punch.ValidEmployee(employee) {
 			row.Employee = employee
 		}
@@ -260,7 +260,7 @@ func (l *loop[T]) account(item *Item[T], o roster.Outcome, plan *change.Plan) {
 		l.Stored(item.Entries, plan)
 	}
 	for _, line := range item.Lines {
-		if l.Import.Change.DryRun && o.State != roster.Unchanged && len(l.result.Planned) < maxPlanned {
+		if l.in.Change.DryRun && o.State != roster.Unchanged && len(l.result.Planned) < maxPlanned {
 			l.result.Planned = append(l.result.Planned, fmt.Sprintf("%s %d would be %s: %s", l.result.Unit, line, o.State, l.Describe(item.Entries)))
 		}
 	}
@@ -294,19 +294,19 @@ func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 
 // finish completes the report of a dry run. Any other import remembers its answers, and which rows it has held back.
 func (l *loop[T]) finish(ctx context.Context) error {
-	if l.Import.Change.DryRun {
+	if l.in.Change.DryRun {
 		l.File.AddPreview(previewRows)
 		return nil
 	}
 	put, gone := l.ledger.Changes()
-	err := l.Store.SaveHeldRows(ctx, l.Request.By, l.Import.Change.Company, put, gone)
+	err := l.in.Store.SaveHeldRows(ctx, l.in.Request.By, l.in.Change.Company, put, gone)
 	learned := l.findings.Learned
 	if l.Kind == held.Wages { // Managers can read the remembered answers, so those must quote no amount.
 		learned = slices.DeleteFunc(slices.Clone(learned), func(a table.Answer) bool { return strings.ContainsAny(a.Value, "0123456789") })
 	}
 	if err == nil && len(learned) > 0 {
-		request := &change.Request{Company: l.Import.Change.Company, By: l.Request.By, StatesAsked: l.Request.StatesAsked}
-		_, err = l.Store.Apply(ctx, request, change.ImportAnswers{Answers: learned, Kind: l.Kind})
+		request := &change.Request{Company: l.in.Change.Company, By: l.in.Request.By, StatesAsked: l.in.Request.StatesAsked}
+		_, err = l.in.Store.Apply(ctx, request, change.ImportAnswers{Answers: learned, Kind: l.Kind})
 	}
 	if err != nil {
 		return fmt.Errorf("the rows are imported, but the answers or the held-back rows are not remembered; import the file again: %w", err)
