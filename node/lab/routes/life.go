@@ -24,7 +24,7 @@ var Life = []Step{
 		{"id":"01900000-0000-7000-8000-000000000001","employee":"mia","op":"void","target":"01900000-0000-7000-8000-000000000000","work_date":"{-2}","reason":"x"}]}]}`},
 	{2, "owner", "POST /v1/imports/impact", `{}`},
 	{2, "owner", "GET /v1/imports/taken-ids?ids=100,anna", ""},
-	{3, "owner", "POST /v1/imports/held", `{"hold":[{"kind":"punches","employee":"anna","date":"{-2}","line":2,"code":"unknown_column","hours":8}]}`},
+	{4, "owner", "POST /v1/imports/held", `{"hold":[{"kind":"punches","employee":"anna","date":"{-2}","line":2,"code":"unknown_column","hours":8}]}`},
 	{2, "owner", "GET /v1/imports/held", ""},
 	{5, "owner", "POST /v1/pay-runs/held-rows/dismiss?date={-2}", `{"latest":"{2}T00:00:00Z"}`},
 	{1, "owner", "GET /v1/roster/employees", ""},
