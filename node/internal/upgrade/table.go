@@ -121,6 +121,9 @@ func uses(document, text, member string) bool {
 	if document != path[0] && !isPrefix {
 		return false
 	}
+	if len(path) == 1 { // the whole document is new
+		return true
+	}
 	var value any
 	// A text that cannot be parsed might hold anything, so it counts as new.
 	return json.Unmarshal([]byte(text), &value) != nil || has(value, path[1:])
