@@ -1794,7 +1794,9 @@ paths:
         - {name: rebuild, in: query, description: 1 accepts dates before today., schema: {type: integer, enum: [1]}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
@@ -1838,7 +1840,9 @@ paths:
         - {name: date, in: query, description: "The date of balances whose rows have none. It answers the fault `needs_date`.", schema: {type: string, format: date}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
@@ -2062,6 +2066,41 @@ paths:
                   own: {type: integer, description: "The caller's own punches, which are left to another manager unless the company allows `self_approval`."}
                   more: {type: boolean, description: The request stopped after ten seconds. Send it again.}
         default: {$ref: "#/components/responses/Refused"}
+  /v1/pay-runs/held-rows/dismiss:
+    post:
+      operationId: dismissHeldRows
+      tags: [Payroll]
+      summary: Take the rows that imports have held back off a run's checklist
+      description: |
+        Dismisses `held_rows` of an open or closed run, all of them or those of one kind. No hours change, and importing the file
+        again holds its rows again. A caller can dismiss the kinds that they may import: `wages` needs `payroll` or an owner, and
+        the other kinds need a manager of the whole company. The answer is `conflict` if one of the rows was held after `latest`.
+      parameters:
+        - {name: date, in: query, description: Any date of the run; today by default., schema: {type: string, format: date}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [latest]
+              properties:
+                kind: {$ref: "#/components/schemas/ImportKind"}
+                latest: {type: string, format: date-time, description: The member `latest` of the checklist's `held_rows`.}
+      responses:
+        "200":
+          description: What this request has done.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [dismissed, own, forbidden]
+                properties:
+                  dismissed: {type: integer}
+                  own: {type: integer, description: "The caller's own rows, which are left to somebody else unless the company allows `self_approval`."}
+                  forbidden: {type: integer, description: The rows that are left because the caller may not import their kind.}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/pay-runs/adjustments:
     get:
       operationId: listPayRunAdjustments
@@ -2223,10 +2262,12 @@ paths:
         For operators and managers of the whole company. A file may be as large as one of the roster, with 20,000 punches.
         `map`, `ignore`, `means`, `sheet` and `date_order` are as in `POST /v1/roster/{kind}`.
       parameters:
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
-        - {name: impact, in: query, description: "1 also returns `impact`, and implies `ask`.", schema: {type: integer, enum: [1]}}
+        - {name: impact, in: query, description: "1 also returns `impact`.", schema: {type: integer, enum: [1]}}
         - name: confirm
           in: query
           description: |
@@ -2328,6 +2369,69 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "415": {$ref: "#/components/responses/UnsupportedMedia"}
         "503": {$ref: "#/components/responses/Unavailable"}
+  /v1/imports/held:
+    get:
+      operationId: listHeldRows
+      tags: [Punches]
+      summary: Read the rows that imports of punches have held back
+      description: |
+        `punchclock punches import` reads them to find those that its file releases. For operators and managers of the whole company.
+      parameters:
+        - {name: after, in: query, description: The member `next` of the page before., schema: {type: string}}
+      responses:
+        "200":
+          description: A page of rows.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows]
+                properties:
+                  rows: {type: array, items: {$ref: "#/components/schemas/HeldRow"}}
+                  next: {type: string}
+        default: {$ref: "#/components/responses/Refused"}
+    post:
+      operationId: changeHeldRows
+      tags: [Punches]
+      summary: Put rows of a file of punches on their pay run's checklist, or take them off
+      description: |
+        `punchclock punches import` sends up to 10,000 rows at a time, all of the kind `punches`. A row in `hold` replaces the stored
+        row of its person and date, even if it is in `release` too. For operators and managers of the whole company.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                hold: {type: array, items: {$ref: "#/components/schemas/HeldRow"}}
+                release: {type: array, description: Rows that were imported or skipped on purpose., items: {$ref: "#/components/schemas/HeldRow"}}
+      responses:
+        "204": {description: The changes are stored.}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/imports/taken-ids:
+    get:
+      operationId: findTakenIDs
+      tags: [Punches]
+      summary: Find the ids that are badges, or that belonged to erased people
+      description: |
+        An import never takes such an id for a person whose id differs only in letter case or leading zeros. For operators and
+        managers of the whole company.
+      parameters:
+        - {name: ids, in: query, description: "Up to 1,000 ids, separated by commas.", schema: {type: string}}
+      responses:
+        "200":
+          description: The ids that are taken, compared exactly.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [badges, erased]
+                properties:
+                  badges: {type: array, description: They are or were somebody's badge., items: {type: string}}
+                  erased: {type: array, items: {type: string}}
+        default: {$ref: "#/components/responses/Refused"}
   /v1/imports/parts:
     post:
       operationId: carryOutImportParts
@@ -2875,7 +2979,9 @@ paths:
             1 is a dry run that also returns `impact`. For settings, schedules and holidays it implies `rebuild`. A key needs the
             scope `read_hours` for it.
           schema: {type: integer, enum: [1]}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - name: map
@@ -2884,12 +2990,12 @@ paths:
           schema: {type: array, items: {type: string}}
         - name: ignore
           in: query
-          description: A header or position to leave out, once for each. This or `map` answers the fault `unused_column`.
+          description: A header or position to leave out, once for each. This or `map` answers the doubt `unused_column`.
           schema: {type: array, items: {type: string}}
         - name: means
           in: query
           description: |
-            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a fault or a report. The value `*` stands for
+            `HEADER:VALUE=MEANING`, once for each value, answers the `questions` of a report. The value `*` stands for
             all that have no meaning yet. The company remembers the answers, except in a dry run.
           schema: {type: array, items: {type: string}}
         - name: sheet
@@ -4351,7 +4457,9 @@ paths:
         - {name: date, in: query, description: The first date of the rates whose rows have none., schema: {type: string, format: date}}
         - {name: dry_run, in: query, description: 1 reports what would change and stores nothing., schema: {type: integer, enum: [1]}}
         - {name: impact, in: query, description: "1 is a dry run that also returns `impact`. A key needs the scope `read_hours` for it.", schema: {type: integer, enum: [1]}}
-        - {name: ask, in: query, description: "1 says that the caller can answer questions, so that an unexplained value stops the import.", schema: {type: integer, enum: [1]}}
+        - {$ref: "#/components/parameters/Answer"}
+        - {$ref: "#/components/parameters/Encoding"}
+        - {$ref: "#/components/parameters/Ask"}
         - {$ref: "#/components/parameters/AskValues"}
         - {$ref: "#/components/parameters/RepeatNames"}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
@@ -4647,17 +4755,32 @@ components:
       required: true
       schema: {type: string, pattern: "^Bearer "}
   parameters:
+    Answer:
+      name: answer
+      in: query
+      description: "`CODE=ANSWER`, once for each doubt. The `choices` of a doubt have the values."
+      schema: {type: array, items: {type: string}}
+    Encoding:
+      name: encoding
+      in: query
+      description: The encoding of a text file that is not UTF-8 and has no byte order mark, such as `windows-1252`.
+      schema: {type: string}
+    Ask:
+      name: ask
+      in: query
+      deprecated: true
+      description: It has no effect, because every caller is asked.
+      schema: {type: integer, enum: [1]}
     AskValues:
       name: ask_values
       in: query
-      description: |
-        1 implies `ask`, and also stops the import at a column that only its values suggest, such as one that says whether a break is
-        paid. Without it, such a column gives a warning.
+      deprecated: true
+      description: It has no effect, because every caller is asked.
       schema: {type: integer, enum: [1]}
     RepeatNames:
       name: repeat_names
       in: query
-      description: 1 gives a row that names nobody to the person above it. `file.unnamed` counts such rows.
+      description: 1 gives a row that names nobody to the person above it. It answers the doubt `unnamed`.
       schema: {type: integer, enum: [1]}
     # A Go client has one namespace for all components, and a schema is called Employee too.
     Employee:
@@ -6240,6 +6363,7 @@ components:
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}
         other_site_rules: {$ref: "#/components/schemas/PayRunItems"}
         misplaced_punches: {$ref: "#/components/schemas/MisplacedPunches"}
+        held_rows: {$ref: "#/components/schemas/HeldRows"}
         unanswered:
           type: object
           description: The saved layouts whose export of this run would be refused. A closed run has it too.
@@ -6285,6 +6409,39 @@ components:
             incomplete: {type: boolean, description: "The search failed or took too long, so items may be missing."}
             sole_manager: {type: string, description: "The only person who has held a manager's, an owner's or a payroll role since the run began."}
             first: {type: array, maxItems: 1000, description: Changes come before punches., items: {$ref: "#/components/schemas/OwnPayItem"}}
+    HeldRows:
+      type: object
+      description: The rows with dates in the run that imports have held back, and that were neither imported nor dismissed since. A closed run has it too.
+      required: [count, hours, latest, kinds, may_dismiss, first]
+      properties:
+        count: {type: integer}
+        hours: {type: number}
+        latest: {type: string, format: date-time, description: When the newest row was held.}
+        kinds: {type: object, description: The number of rows of each kind., additionalProperties: {type: integer}}
+        may_dismiss: {type: array, description: The kinds that the caller may dismiss., items: {$ref: "#/components/schemas/ImportKind"}}
+        first:
+          type: array
+          maxItems: 20
+          description: The earliest rows. Rows of `wages` are only counted.
+          items:
+            allOf:
+              - {$ref: "#/components/schemas/HeldRow"}
+              - {type: object, properties: {name: {type: string}}}
+    HeldRow:
+      type: object
+      description: What one kind of import has held back for a person's date. `kind`, `employee` and `date` identify it.
+      required: [kind, date]
+      properties:
+        kind: {$ref: "#/components/schemas/ImportKind"}
+        employee: {type: string, description: "It need not be on the roster, and is absent from a row about nobody, such as a holiday."}
+        date: {type: string, format: date}
+        line: {type: integer, minimum: 0, description: The first of its lines in the file.}
+        code: {type: string, description: Names the doubt.}
+        hours: {type: number}
+        made_at: {type: string, format: date-time, description: The node sets it.}
+    ImportKind:
+      type: string
+      enum: [punches, employees, badges, assignments, holidays, absences, shifts, balances, wages]
     MisplacedPunches:
       type: object
       description: |
@@ -6482,11 +6639,36 @@ components:
         message: {type: string}
         hours: {type: number, description: "By how much pay could be wrong, if that is known."}
         days: {type: number, description: The same for leave.}
-    WarningCause:
+    ImportDoubt:
       type: object
       description: |
-        All warnings with one `code` or `field`, including those beyond the lists. The code `other_total` is divided here: `no_times`
-        is a total without times, and `other_pay` is one that agrees with its times, but not with what the company's rules pay.
+        A question about some rows, which are not stored until it is answered. Send the file again with the `parameter` and the `value` of
+        one of the `choices`. The values in the column of an `unexplained` doubt are among `file.questions`, and `means` explains them.
+        A `dependent` doubt needs no answer of its own.
+      required: [code, rows, examples, lines]
+      properties:
+        code: {type: string}
+        column: {type: string, description: The header that the doubt is about.}
+        rows: {type: integer}
+        hours: {type: number, description: "The hours at stake, if they are known."}
+        days: {type: number, description: The same for leave.}
+        examples: {type: array, description: The three with the most at stake., items: {$ref: "#/components/schemas/FileWarning"}}
+        lines: {type: array, description: The first 50., items: {type: integer}}
+        answer: {type: string, description: "The `name` of the choice that was given or is remembered. Without it, the rows are held back."}
+        choices:
+          type: array
+          items:
+            type: object
+            required: [name, parameter, value, effect]
+            properties:
+              name: {type: string}
+              parameter: {type: string, description: "`answer`, `map`, `ignore`, `date_order`, `encoding`, `repeat_names` or `mode`."}
+              value: {type: string}
+              effect: {type: string, description: "What the answer does, in English."}
+              sample: {type: string, description: "How some of the file's names, or one of its dates, read with this answer."}
+    WarningCause:
+      type: object
+      description: All notes with one `code` or `field`, including those beyond the lists.
       required: [code, rows, examples, lines]
       properties:
         code: {type: string}
@@ -6548,7 +6730,7 @@ components:
         file: {$ref: "#/components/schemas/FileReport"}
         overlaps:
           type: array
-          description: The shifts of a timecard that differ from what was imported for their time.
+          description: The shifts of a timecard that differ from what was imported for their time or their date.
           items:
             type: object
             required: [line, employee, zone, before, after]
@@ -6559,6 +6741,7 @@ components:
               zone: {type: string}
               before: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
               after: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
+              beside: {type: boolean, description: "The shifts only begin on the same date, so `answer=earlier_shift=add` lets both count."}
               more_before: {type: integer, description: "How many overlapped punches `before` leaves out, after the first 16."}
               loses_correction: {type: boolean, description: "`replace` voids a punch that a manager has corrected."}
         lacking:
@@ -6572,7 +6755,9 @@ components:
               name: {type: string}
               zone: {type: string}
               punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
-        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         parts: {type: array, description: "The corrections, for `POST /v1/imports/parts`.", items: {$ref: "#/components/schemas/ImportPart"}}
         more_lacking: {type: integer}
         digest: {type: string, description: Send it as `confirm`.}
@@ -6894,7 +7079,7 @@ components:
       properties:
         topic: {type: string, description: "What the column decides, such as `employment`."}
         header: {type: string, description: "The header, or a position such as `#3`."}
-        required: {type: boolean, description: The file is refused until the values without a `meaning` have one.}
+        required: {type: boolean, description: Rows are held back until their values have a `meaning`.}
         values: {type: array, items: {$ref: "#/components/schemas/FileValue"}}
         meanings: {type: array, items: {$ref: "#/components/schemas/FileMeaning"}}
     FileValue:
@@ -8879,8 +9064,10 @@ components:
               detail: {type: string, minLength: 1}
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
-        more_warnings: {type: integer, description: Warnings beyond the list.}
-        causes: {type: array, description: "The warnings by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
+        held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        more_warnings: {type: integer, description: Notes beyond the list.}
+        causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}
         saved_as: {$ref: "#/components/schemas/ShiftsSavedAs"}
         impact: {$ref: "#/components/schemas/Impact"}
@@ -8898,7 +9085,7 @@ components:
         file: {$ref: "#/components/schemas/FileReport"}
         warnings:
           type: array
-          description: Stored entries that need a look, such as those that name an unknown employee, schedule or calendar.
+          description: Notes about stored entries. Whatever could make a result wrong is among `doubts` instead.
           items:
             type: object
             required: [number, field, detail]
@@ -8930,19 +9117,17 @@ components:
         questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
         learned:
           type: array
-          description: The answers in the parameter `means` that the company did not remember before this request.
+          description: The answers in the request that the company did not remember before this request.
           items: {$ref: "#/components/schemas/ImportAnswer"}
         warnings:
           type: array
           description: |
-            The first 1,000 lines that are imported although the file speaks against them. `value` depends on the code. It has the
-            hours that the row will pay, or else that its times give (`other_total`), a job that seems to be no work (`not_work`), the line of the other row
-            (`overlap`), the company's longest session (`too_long`), a date of a year ago or more (`too_old`), or the header of a
-            column that is not read and has dates (`unused_column`) or may say which breaks are paid (`break_pay`).
+            The first 1,000 notes. With the code `other_pay`, `value` has the hours that the company's rules will pay.
           items: {$ref: "#/components/schemas/FileWarning"}
         more_warnings: {type: integer}
         uncompared: {type: integer, description: "How many rows' totals were compared only with their times, because no preview covered them."}
-        unnamed: {type: integer, description: How many rows name nobody and stand below one that does. See the parameter `repeat_names`.}
+        fields: {type: array, items: {type: string}, description: The columns that the parameter `map` can choose.}
+        recalled: {type: array, items: {type: string}, description: "The parameters that an earlier file with this header has supplied, as `NAME=VALUE`."}
     FileColumn:
       type: object
       required: [column, header, position, by]
@@ -8963,9 +9148,9 @@ components:
         What is wrong with a file or a line. Codes are stable, and more may be added.
 
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
-          `ambiguous_column`, `unused_column`, `unknown_sheet`, `ambiguous_sheet`, `ambiguous_date_order`.
+          `ambiguous_column`, `unknown_sheet`, `ambiguous_sheet`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
-          `repeated_entry`, `unknown_person`, `contradiction`, `unexplained`.
+          `repeated_entry`, `unknown_person`, `contradiction`, and the code of each doubt.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`, `tangled`.
         - iCalendar: `bad_calendar`, `bad_event`, `unsupported_recurrence`.
       required: [code, message]
@@ -8976,7 +9161,7 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
-        questions: {type: array, items: {$ref: "#/components/schemas/FileQuestion"}}
+        held: {type: boolean, description: The line is held back by the doubt with this code.}
     TraceID:
       type: string
       description: The trace of the request. Quote it when you ask for help. In a receipt it is the trace of the request that recorded the punch.

@@ -44,8 +44,8 @@ paths:
         - name: mode
           in: query
           description: |
-            With `add`, a timecard that has `overlaps` yields neither punches nor corrections, and those rows are refused.
-            With `replace`, the corrections void the overlapped punches. With `undo`, they void the punches that only this
+            With `add`, the rows among `overlaps` are held back. With `replace`, the corrections void the earlier shifts of those dates.
+            With `undo`, they void the punches that only this
             import has, and restore those that it replaced. There are then no punches to send.
           schema: {type: string, enum: [add, replace, undo], default: add}
       requestBody:
