@@ -40,7 +40,7 @@ func TestRetentionFixesTheStartOfTheLeaveYear(t *testing.T) {
 	}
 }
 
-func TestABalanceThatLapsesAtOnceGetsAWarning(t *testing.T) {
+func TestABalanceThatLapsesAtOnceIsADoubt(t *testing.T) {
 	c := newCompany(t, places[0])
 	years := leave.DefaultPolicy().YearStarts
 	year := years.YearOf(c.today)
@@ -55,14 +55,14 @@ func TestABalanceThatLapsesAtOnceGetsAWarning(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := plan.Outcomes[0]; got.Err != nil || got.WarningField != want {
-			t.Errorf("a balance on %s without a rule for carrying over gives %+v, want the warning %q", date, got, want)
+		if got := plan.Outcomes[0]; got.Err != nil || doubtOf(got) != want {
+			t.Errorf("a balance on %s without a rule for carrying over gives %+v, want the doubt %q", date, got, want)
 		}
 	}
 }
 
 // A person's own allowance no longer follows the company's, even if the two are equal when it is imported.
-func TestAnImportWarnsWheneverItOverridesTheCompanysAllowance(t *testing.T) {
+func TestAnImportAsksWheneverItOverridesTheCompanysAllowance(t *testing.T) {
 	c := newCompany(t, places[0])
 	policy := leave.DefaultPolicy()
 	year := policy.YearStarts.YearOf(c.today)
@@ -78,8 +78,15 @@ func TestAnImportWarnsWheneverItOverridesTheCompanysAllowance(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := plan.Outcomes[0]; got.Err != nil || got.WarningField != row.want {
-			t.Errorf("an allowance of %v days in %d gives %+v, want the warning %q", row.allowance, row.year, got, row.want)
+		if got := plan.Outcomes[0]; got.Err != nil || doubtOf(got) != row.want {
+			t.Errorf("an allowance of %v days in %d gives %+v, want the doubt %q", row.allowance, row.year, got, row.want)
 		}
 	}
+}
+
+func doubtOf(o roster.Outcome) (codes string) {
+	for _, f := range o.Findings {
+		codes += string(f.Code)
+	}
+	return codes
 }

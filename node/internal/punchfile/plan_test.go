@@ -13,6 +13,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
+	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -93,6 +94,10 @@ func (o *office) SaveRecords(_ context.Context, put, gone []*undo.Record) error 
 	return nil
 }
 
+func (*office) TakenIDs(context.Context, []string) (badges, erased []string, err error) {
+	return nil, nil, nil
+}
+
 func (o *office) tick() time.Time {
 	o.now = o.now.Add(time.Second)
 	return o.now
@@ -119,20 +124,27 @@ func (o *office) plan(mode undo.Mode, rows string) (plan *Plan, overlaps []undo.
 func (o *office) planFile(mode undo.Mode, text string) (plan *Plan, overlaps []undo.Overlap, err error) {
 	file, err := Read(o.t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), o, Options{
 		Config: terminal.Config{Company: "office", Zone: time.UTC, Repeated: terminal.RepeatedRefuse}, Mode: mode, Latest: o.now, MaxLines: 10_000,
-		Refuse: func(line int, err error) { o.t.Fatalf("line %d of %s: %v", line, text, err) },
+		Table: table.Options{Answers: []string{"earlier_shift=add", "overlap=keep"}},
+		Refuse: func(line int, err error) {
+			if !table.IsHeld(err) {
+				o.t.Fatalf("line %d of %s: %v", line, text, err)
+			}
+		},
 	})
 	if err != nil {
 		o.t.Fatal(err)
 	}
-	plan, err = file.Compare(o.t.Context(), o, func(c undo.Comparison) { overlaps = append(overlaps, c.Overlaps...) })
+	plan, err = file.Settle(o.t.Context(), o, func(c undo.Comparison) { overlaps = append(overlaps, c.Overlaps...) }, noPreview)
 	return plan, overlaps, err
 }
+
+func noPreview(*Plan) []summary.PaidDay { return nil }
 
 // run does what a caller does with a plan. An "old" run is one by release 0.5, and a "cut" one ends after its first punch.
 // An "unsent" one ends after its confirmation.
 func (o *office) run(how, rows string) error {
 	plan, _, err := o.plan(map[string]undo.Mode{"replace": undo.Replace, "undo": undo.Undo, "unsent undo": undo.Undo}[how], rows)
-	if err != nil || plan.Stops() {
+	if err != nil || plan.file.Held != nil {
 		return errors.Join(err, errors.New("stopped"))
 	}
 	if how != "old" {
@@ -240,7 +252,7 @@ func TestAFileListsTheImportedShiftsThatItLacks(t *testing.T) {
 	}{
 		{[]string{"anna 14 8-16, anna 18 8-16, anna 22 8-16"}, undo.Add, "anna 14 8-16, ben 18 8-16, anna 22 8-16", "anna 18 8-16"},
 		{[]string{"anna 14 8-16, ben 14 9-17"}, undo.Replace, "anna 14 8-17", "ben 14 9-17"},
-		{[]string{"anna 14 5-11"}, undo.Replace, "anna 14 17-23", "anna 14 5-11"},
+		{[]string{"anna 14 5-11"}, undo.Replace, "anna 14 17-23", ""},
 		{[]string{"anna 14 5-11"}, undo.Add, "anna 14 17-23", ""},
 		{[]string{"anna 13 8-16, anna 14 8-16, anna 15 8-16"}, undo.Replace, "anna 14 8-17", ""},
 		{[]string{"anna 14 8-16, anna 16 8-16", "anna 15 8-16, ben 15 8-16"}, undo.Replace, "anna 14 8-17, anna 16 8-16", ""},
@@ -286,23 +298,27 @@ func TestOnlyThePersonsLatestImportsAreRemembered(t *testing.T) {
 	}
 }
 
-func TestRowsThatWouldNotBePaidAsWrittenAreNamed(t *testing.T) {
+func TestRowsThatWouldNotBePaidAsWrittenAreHeldBack(t *testing.T) {
 	for rows, want := range map[string]string{
 		"anna,2026-12-14 08:00,2026-12-14 12:00\nanna,2026-12-14 12:00,2026-12-14 16:00": "[]",
-		"anna,2026-12-14 10:00,2026-12-14 22:00\nanna,2026-12-14 08:00,2026-12-14 12:00": "[2 overlap 3]",
+		"anna,2026-12-14 10:00,2026-12-14 22:00\nanna,2026-12-14 08:00,2026-12-14 12:00": "[[2 3] overlap 3]",
 		"anna,2026-12-14 10:00,2026-12-14 22:00\nben,2026-12-14 08:00,2026-12-14 12:00":  "[]",
-		"anna,2026-12-14 05:00,2026-12-14 21:00\nben,2026-12-14 05:00,2026-12-14 22:30":  "[3 too_long 16:00]",
-		"anna,2026-01-05 08:00,2026-01-05 16:00\nben,2025-12-29 08:00,2025-12-29 16:00":  "[3 too_old 2025-12-29]",
+		"anna,2026-12-14 05:00,2026-12-14 21:00\nben,2026-12-14 05:00,2026-12-14 22:30":  "[[3] too_long 16:00]",
+		"anna,2026-01-05 08:00,2026-01-05 16:00\nben,2025-12-29 08:00,2025-12-29 16:00":  "[[3] too_old 2025-12-29]",
 	} {
 		text := "Employee ID,In,Out\n" + rows
 		opts := Options{Config: terminal.Config{Company: "acme", Repeated: terminal.RepeatedRefuse}, Latest: time.Date(2027, 1, 2, 0, 0, 0, 0, time.UTC), MaxLines: 100}
+		opts.Refuse = func(int, error) {}
 		f, err := Read(t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), newOffice(t), opts)
 		if err != nil {
 			t.Fatal(err)
 		}
+		if _, err := f.Settle(t.Context(), newOffice(t), func(undo.Comparison) {}, noPreview); err != nil {
+			t.Fatal(err)
+		}
 		var got []any
-		for _, w := range f.Report.Warnings {
-			got = append(got, w.Line, w.Code, w.Value)
+		for _, doubt := range f.Findings.Doubts() {
+			got = append(got, doubt.Lines, doubt.Code, doubt.Examples[0].Value)
 		}
 		if fmt.Sprint(got) != want {
 			t.Errorf("%q: got %v, want %s", rows, got, want)

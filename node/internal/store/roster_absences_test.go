@@ -44,8 +44,8 @@ func TestRosterKeepsTwoAbsencesOfADate(t *testing.T) {
 		r.imports(roster.Absences, absenceHeader+"anna,2026-06-01,sick,,yes\n", 0, 0, 1, 0)
 		r.wantAbsences("first_half=leave")
 		got := r.imports(roster.Absences, absenceHeader+"anna,2026-06-01,sick,full,\n", 0, 1, 0, 0)
-		if text := fmt.Sprint(got.Warnings); !strings.Contains(text, `replaces "leave" (first_half)`) {
-			t.Errorf("%s, want a warning that names the replaced absence", text)
+		if text := fmt.Sprint(got.Findings.Notes); !strings.Contains(text, `replaces "leave" (first_half)`) {
+			t.Errorf("%s, want a note that names the replaced absence", text)
 		}
 	})
 }

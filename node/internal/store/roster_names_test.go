@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-func TestRosterWarnsOfUnknownNames(t *testing.T) {
+func TestRosterAsksAboutUnknownNames(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		r := s.rosterOf(s.company("us-east"))
 		in := r.importIn(time.UTC)
@@ -22,14 +22,14 @@ func TestRosterWarnsOfUnknownNames(t *testing.T) {
 			{roster.Employees, "employee,name\n04711,Anna\n", ""},
 			{roster.Settings, `{"zone":"UTC","calendar":"berlin"}`, ""}, // holidays usually come later
 			{roster.Schedules, fmt.Sprintf(schedule, "bavaria"), ""},
-			{roster.Absences, "employee,date,kind,remove\n04711,2026-06-01,leave,\n4711,2026-06-01,leave,\ngone,2026-06-01,leave,yes\n",
-				`line 3: warning: employee "4711" is not in the roster; did you mean "04711"?`},
-			{roster.Badges, "badge,employee\nA1,zoe\n", `line 2: warning: employee "zoe" is not in the roster`},
+			{roster.Absences, "employee,date,kind,remove\n04711,2026-06-01,leave,\n04712,2026-06-01,leave,\ngone,2026-06-01,leave,yes\n",
+				`line 3: employee "04712" is not in the roster; did you mean "04711"?`},
+			{roster.Badges, "badge,employee\nA1,zoe\n", `line 2: employee "zoe" is not in the roster`},
 			{roster.Assignments, "employee,schedule,from\n04711,Office,2026-07-01\n04711,,2026-08-01\n04711,office,2026-09-01\n",
-				`line 2: warning: schedule "Office" does not exist; did you mean "office"?`},
+				`line 2: schedule "Office" does not exist; did you mean "office"?`},
 			{roster.Holidays, "calendar,date,name\nberlin,2026-12-25,X\nbavaria,2026-12-25,X\nBerlin,2026-12-26,Y\n",
-				`line 4: warning: calendar "Berlin" is not used by the settings or any schedule; did you mean "berlin"?`},
-			{roster.Schedules, fmt.Sprintf(schedule, "bavria"), `entry 1: warning: calendar "bavria" has no holidays; did you mean "bavaria"?`},
+				`line 4: calendar "Berlin" is not used by the settings or any schedule; did you mean "berlin"?`},
+			{roster.Schedules, fmt.Sprintf(schedule, "bavria"), `entry 1: calendar "bavria" has no holidays; did you mean "bavaria"?`},
 		} {
 			var got rosterfile.Result
 			var err error
@@ -38,8 +38,9 @@ func TestRosterWarnsOfUnknownNames(t *testing.T) {
 			} else {
 				got, err = in.File(s.ctx, c.kind, strings.NewReader(c.file), rosterfile.FileOptions{})
 			}
-			if text := fmt.Sprint(got.Warnings); err != nil || len(got.Refused) > 0 || text != "["+c.want+"]" {
-				t.Errorf("%s: %s, %v; want it stored with the warnings [%s]", c.file, text, err, c.want)
+			text := strings.Join(got.Findings.Lines(got.Unit), "\n")
+			if err != nil || len(got.Refused) != got.Held || (got.Held == 1) != (c.want != "") || !strings.Contains(text, c.want) {
+				t.Errorf("%s: %s, %s, %v; want it stored apart from the doubt %q", c.file, &got, text, err, c.want)
 			}
 		}
 	})

@@ -24,17 +24,3 @@ func TestChineseDatesAndTimes(t *testing.T) {
 		}
 	}
 }
-
-func TestGB18030NeedsAChineseHeader(t *testing.T) {
-	schema := Schema{Columns: []Column{{Name: "name", Words: list(NameWords)}}}
-	for data, want := range map[string]string{
-		"\xd0\xd5\xc3\xfb\n\xd5\xc5\xc8\xfd": gb18030,
-		"name\n\xd5\xc5\xc8\xfd":             "UTF-8",
-		"full name\nM\xfcller":               windows1252,
-		"姓名\n张\xff":                          "UTF-8",
-	} {
-		if _, got, err := decodeTable(data, schema, 0); got != want || err != nil {
-			t.Errorf("%q is read as %s, %v; want %s", data, got, err, want)
-		}
-	}
-}

@@ -17,7 +17,7 @@ var staff = Schema{Columns: []Column{
 	{Name: "part", Values: map[string][]string{"full": {"ganztägig", "1"}, "first_half": nil}},
 }}
 
-// outcome returns each row as "line:values" or "line!code", or the file's refusal as "code@line".
+// outcome returns each row as "line:values" or "line!code" or "line?doubt", or the file's refusal as "code@line".
 func outcome(tb testing.TB, file string, opts Options) string {
 	tb.Helper()
 	r, err := Open(tb.Context(), strings.NewReader(file), staff, opts)
@@ -28,6 +28,10 @@ func outcome(tb testing.TB, file string, opts Options) string {
 	}
 	var rows []string
 	for row, err := r.Next(); err == nil; row, err = r.Next() {
+		if row.Doubts != nil {
+			rows = append(rows, fmt.Sprintf("%d?%s", row.Number, row.Doubts[0].Code))
+			continue
+		}
 		if row.Err != nil {
 			rows = append(rows, fmt.Sprintf("%d!%s", row.Number, row.Err.(*Error).Code))
 			continue
@@ -47,11 +51,10 @@ func outcome(tb testing.TB, file string, opts Options) string {
 var textFiles = []struct{ name, file, want string }{
 	{"title", "Staff, 2026\n;;\nPERSONAL-NUMMER;Name;Mail\n007;Berg, Anna;a@b\n", "4:007/Berg, Anna"},
 	{"accents", "numero|name\r\r\n1|A\r2|B\x1a", "2:1/A 3:2/B"},
-	{"Windows-1252", "id;name\n1;Gr\xf6\xdfe \x80", "2:1/Größe €"},
-	{"Windows-1251", "id;name\n1;\xc8\xe2\xe0\xed", "2!bad_text"},
-	{"mixed encodings", "id;name;x\n1;Jörg;\n2;J\xf6rg;\n3;C;\xf6", "2:1/Jörg 3!bad_text 4:3/C"},
-	{"UTF-16LE without a mark", "i\x00d\x00\n\x007\x00", "2:7"},
-	{"UTF-16BE without a mark", "\x00i\x00d\x00\n\x007", "2:7"},
+	{"not UTF-8", "id;name\n1;Gr\xf6\xdfe \x80\n2;B", "2?unknown_encoding 3?unknown_encoding"},
+	{"a mark for UTF-8", "\ufeffid;name;x\n1;Jörg;\n2;J\xf6rg;\n3;C;\xf6", "2:1/Jörg 3!bad_text 4:3/C"},
+	{"a mark for UTF-16", "\xfe\xff\x00i\x00d\x00\n\x007", "2:7"},
+	{"UTF-16 without a mark", "i\x00d\x00\n\x007\x00", "2?unknown_encoding"},
 	{"the name wins", "No,Employee ID,id\n1,2,3", "2:3"},
 	{"a word beats a fallback", "No,Employee ID\n1,2", "2:2"},
 	{"two words", "Personalnummer,Employee ID\n1,2", "ambiguous_column@1"},
@@ -67,11 +70,11 @@ var textFiles = []struct{ name, file, want string }{
 	{"values", "id,part\n1,Full\n2,GANZTAGIG\n3,First half\n4,-1", "2:1/full 3:2/full 4:3/first_half 5:4/-1"},
 	{"a later row settles dates", "id,from,to\n1,01/02/2026,\n2,,12/24/2026", "2:1/2026-01-02/ 3:2//2026-12-24"},
 	{"day first", "id,from\n1,1.2.26\n2,24.12.26", "2:1/2026-02-01 3:2/2026-12-24"},
-	{"unsettled dates", "id,from\n1,2026-12-24\n2,01.02.2026", "ambiguous_date_order@3"},
-	{"unsettled year", "id,from\n1,26/11/30", "ambiguous_date_order@2"},
+	{"unsettled dates", "id,from\n1,2026-12-24\n2,01.02.2026", "2:1/2026-12-24 3?ambiguous_date_order"},
+	{"unsettled year", "id,from\n1,26/11/30", "2?ambiguous_date_order"},
 	{"mixed but clear dates", "id,from\n1,24/12/2026\n2,12/24/2026\n3,3/3/2026", "2:1/2026-12-24 3:2/2026-12-24 4:3/2026-03-03"},
-	{"contradictory dates", "id,from\n1,24/12/2026\n2,12/24/2026\n3,1/2/2026", "ambiguous_date_order@4"},
-	{"dots prove nothing for slashes", "id,from\n1,24.12.2026\n2,1/2/2026", "ambiguous_date_order@3"},
+	{"contradictory dates", "id,from\n1,24/12/2026\n2,12/24/2026\n3,1/2/2026", "2:1/2026-12-24 3:2/2026-12-24 4?ambiguous_date_order"},
+	{"dots prove nothing for slashes", "id,from\n1,24.12.2026\n2,1/2/2026", "2:1/2026-12-24 3?ambiguous_date_order"},
 	{"end dates", "id,to\n1,9999-12-31\n2,31.12.9999 23:59\n3,31.12.99\n4,30.02.2026", "2:1/ 3:2/ 4!bad_date 5!bad_date"},
 }
 
@@ -105,6 +108,14 @@ func TestOptions(t *testing.T) {
 		{mapped("who=name"), "id\n1", "bad_option@0"},
 		{Options{DateOrder: DMY}, "id,from\n1,1/2/2026\n2,12/24/2026\n3,2026-03-04", "2:1/2026-02-01 3!bad_date 4:3/2026-03-04"},
 		{Options{DateOrder: YMD}, "id,from\n1,26/11/30", "2:1/2026-11-30"},
+		{Options{Encoding: "windows-1250"}, "id;name\n1;\xa3ukasz", "2:1/Łukasz"},
+		{Options{Encoding: "windows-1254"}, "id;name\n1;Ya\xf0mur", "2:1/Yağmur"},
+		{Options{Encoding: "utf-8"}, "id;name\n1;Jörg\n2;J\xf6rg", "2:1/Jörg 3!bad_text"},
+		{Options{Encoding: "utf-16be"}, "\x00i\x00d\x00\n\x007", "2:7"},
+		{Options{Encoding: "gb18030"}, "id;name\n1;Jörg", "2:1/Jörg"},
+		{Options{Encoding: "klingon"}, "id\n1", "bad_option@0"},
+		{Options{Answers: []string{"other_total=maybe"}}, "id\n1", "bad_option@0"},
+		{Options{Answers: []string{"ambiguous_date_order=skip"}}, "id\n1", "bad_option@0"},
 		{Options{DateOrder: "us"}, "id\n1", "bad_option@0"},
 		{Options{MaxRows: 1, MaxBytes: 4}, "id\n1", "2:1"},
 		{Options{MaxRows: 1}, "id\n1\n2", "too_large@0"},

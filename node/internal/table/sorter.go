@@ -30,7 +30,9 @@ type Sorter struct {
 	// Settled, if set, reports that a row's other columns already show it to be unusual, as a last day does for a leaver.
 	// No answer is needed for such rows.
 	Settled func(*Row) bool
-	Strict  bool // see leavesEmptyOpen
+	// MayBeUniform says that a value which all rows have needs no explanation, such as the country of a list of holidays.
+	MayBeUniform bool
+	Strict       bool // see leavesEmptyOpen
 	// Harmless says that no answer can change pay, so that open values hold nothing back.
 	Harmless bool
 	// Applies, if set, reports whether a row needs a value at all. The empty cells of other rows are not asked about.
@@ -219,7 +221,7 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		}
 		speaks = true
 		used = used || v.Meaning != ""
-		matters := v.Meaning == "" && k.settled[s] < k.rows && !s.Harmless
+		matters := v.Meaning == "" && k.settled[s] < k.rows && c.mayMatter()
 		q.Required = q.Required || matters
 		read.add(k, v.Meaning, matters)
 	}
@@ -247,6 +249,15 @@ func (c *sortedColumn) add(k *kind, meaning string, open bool) {
 			c.open[text] = k.value
 		}
 	}
+}
+
+// mayMatter reports whether an open value could change pay. It cannot if the other values occur only in settled rows: if every T has a
+// last day, nobody needs to say what A means.
+func (c *candidate) mayMatter() bool {
+	s := c.sorter
+	unsettled := slices.DeleteFunc(slices.Clone(c.kinds), func(k *kind) bool { return k.settled[s] == k.rows })
+	isTheRest := len(c.kinds) > 1 && len(unsettled) == 1 && c.bound == nil && s.Opposite != ""
+	return !s.Harmless && !isTheRest && (len(c.kinds) > 1 || !s.MayBeUniform)
 }
 
 // explain finds the meaning of one of the column's values.
@@ -284,6 +295,7 @@ func (c *candidate) wordFor(value string) string {
 		return ""
 	case value == "":
 		return Ignore
+	case isTick(value) && !c.named(s): // it means something else under each header
 	case s.Neutral != nil && s.Neutral(value):
 		return cmp.Or(s.Usual, Ignore)
 	case meaning == s.Usual || c.named(s):

@@ -297,17 +297,13 @@ func (c *candidate) weigh(s *Sorter) evidence {
 		return byBoth
 	}
 	// Numbers, letters and ticks mean something else under each header, so they are no evidence.
-	isWord := func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) }
-	familiar := c.share(func(v string) bool { return isWord(v) && s.suggest(v) != "" })
-	isUnusual := func(v string) bool {
-		return isWord(v) && s.Usual != "" && cmp.Or(s.words[valueKey(v)], s.Usual) != s.Usual
-	}
+	familiar := c.share(func(v string) bool { return isLabel(v) && len(v) > 1 && !isTick(v) && s.suggest(v) != "" })
 	switch {
 	case c.named(s) && familiar > 0:
 		return byBoth
 	case c.named(s):
 		return byHeader
-	case describes(c.header) && (familiar < 0.5 || c.share(isUnusual) == 0):
+	case describes(c.header):
 		return noEvidence
 	case familiar >= 0.5, familiar > 0 && len(c.kinds) <= fewKinds && c.share(isLabel) == 1:
 		return byValues

@@ -99,7 +99,7 @@ var (
 	// besideHours recognises what timecards and logs have beside the punches: money, planned and derived hours, and where people worked.
 	besideHours = HasWord(list("wage, wages, rate, pay, salary, tip, tips, gratuity, sales, cost, amount, gross, earnings, regular, overtime, ot, " +
 		"double, doubletime, scheduled, planned, variance, late, early, shift, schedule, job, project, task, activity, site, location, store, " +
-		"branch, area, verify, verification, sn, serial, mchn, antipass, proxywork, card, temperature, mask, utc, " +
+		"branch, area, verify, verification, sn, serial, mchn, antipass, proxywork, card, temperature, mask, utc, auto, anomalies, " +
 		"lohn, soll, schicht, projekt, standort, salario, turno, proyecto, 班次, 迟到, 早退, 地点, 加班")...)
 )
 
@@ -116,8 +116,11 @@ func PunchLacks(has func(string) bool) Lacks {
 		isTime := isTimeOff(header) || mayBeTimeOff(header) || mayBeBreak(header) || mentions(header, list("start, end, from"))
 		return mentions(header, notPunched) || (besideHours(header) && !isTime)
 	}
+	if has("kind") { // Each row is a whole punch, so only a label could still say that it is void.
+		return Lacks{Harmless: isHarmless, NoDates: true, NoAmounts: true, NoTimes: true}
+	}
 	if !has("out") {
-		return Lacks{Labels: list("kind"), Times: list("out"), Dates: list("date"), Amounts: list("kind"), Harmless: isHarmless, NoAmounts: has("kind")}
+		return Lacks{Labels: list("kind"), Times: list("out"), Dates: list("date"), Amounts: list("kind"), Harmless: isHarmless}
 	}
 	return Lacks{
 		Labels: list("break_type"), Times: []string{next("in"), next("out"), next("break_start"), next("break_end")},

@@ -13,8 +13,8 @@ type Lacks struct {
 	Labels, Dates, Times, Amounts []string
 	// Harmless, if set, recognises further headers that cannot change what this import stores.
 	Harmless func(header string) bool
-	// NoDates and NoAmounts say that no further column of that sort could.
-	NoDates, NoAmounts bool
+	// NoDates, NoTimes and NoAmounts say that no further column of that sort could.
+	NoDates, NoTimes, NoAmounts bool
 }
 
 // These recognise the headers that are harmless in any import. A word that is missing here costs one question, whereas a list of the
@@ -71,7 +71,7 @@ func OneOf(words ...string) func(string) bool {
 
 // saysNothing reports whether a cell is empty, or has only what reports write into empty cells, such as a dash or 0.00.
 func saysNothing(cell string) bool {
-	return strings.Trim(cell, "-–—0:.,$€£¥% ") == "" || noDateForm.MatchString(cell) || (cell[0] > '9' && isPlaceholder(cell))
+	return strings.Trim(cell, "-–—0:.,$€£¥% ") == "" || cell == "#N/A" || noDateForm.MatchString(cell) || (cell[0] > '9' && isPlaceholder(cell) && !isNo(cell))
 }
 
 func (c *candidate) mostly(test func(string) bool) bool {
@@ -89,7 +89,7 @@ func (r *Reader) isHarmless(c *candidate, lacks *Lacks) bool {
 	case describes(c.header), identifies(c.header), addedLater(c.header), lacks.Harmless != nil && lacks.Harmless(c.header):
 		return true
 	}
-	return c.mostly(isWeekday) || c.countsRows() || r.repeatsColumn(c.index)
+	return c.mostly(isWeekday) || c.mostly(epochMillis.MatchString) || c.countsRows() || r.repeatsColumn(c.index)
 }
 
 func (c *candidate) countsRows() bool {
@@ -127,6 +127,7 @@ func (r *Reader) examineUnknown(c *candidate, first *Sorter, lacks *Lacks) {
 	var what string
 	var columns []string
 	switch {
+	case c.mostly(IsTime) && lacks.NoTimes:
 	case c.mostly(IsTime):
 		what = "times"
 		columns = slices.Concat(lacks.Times, lacks.Amounts)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -19,10 +18,12 @@ type Witness struct {
 }
 
 // Witnesses returns the Unused columns whose headers fit. The caller compares them, so Sort does not treat them as unknown.
-func (r *Reader) Witnesses(fits func(header string) bool) []Witness {
-	found := slices.DeleteFunc(r.Unused(), func(w Witness) bool { return !fits(w.Header) })
-	for _, w := range found {
-		r.compared[w.index] = true
+func (r *Reader) Witnesses(fits func(header string) bool) (found []Witness) {
+	for _, w := range r.Unused() {
+		if fits(w.Header) {
+			found = append(found, w)
+			r.compared[w.index] = true
+		}
 	}
 	return found
 }

@@ -71,8 +71,6 @@ func (r *importReading) advice() string {
 	switch {
 	case r.Fault != nil:
 		return r.Fault.Message
-	case r.File.Unnamed > 0:
-		return "the parameter repeat_names '1'"
 	case len(r.Causes) > 0:
 		return r.Causes[0].Examples[0].Message
 	}

@@ -67,7 +67,11 @@ func TestEvents(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	for text, want := range map[string]string{"No\xc3| \xabl": "Noël", "No\xebl": "Noël", `a\, b\;\nc\\n`: `a, b; c\n`} {
+	legacy := calendar("DTSTART:20261225|SUMMARY:No\xebl")
+	if _, err := ReadICalendar(t.Context(), strings.NewReader(legacy), now); err == nil || !strings.Contains(err.Error(), "--encoding") {
+		t.Errorf("a calendar that is not UTF-8 gives %v, want the option for its encoding", err)
+	}
+	for text, want := range map[string]string{"No\xc3| \xabl": "Noël", `a\, b\;\nc\\n`: `a, b; c\n`} {
 		days, err := ReadICalendar(t.Context(), strings.NewReader(calendar("DTSTART:20261225|SUMMARY;LANGUAGE=fr:"+text)), now)
 		if err != nil || days[0].Name != want || days[0].Line != 2 {
 			t.Errorf("%q: %+v, %v; want %q on line 2", text, days, err, want)

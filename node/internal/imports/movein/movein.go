@@ -184,4 +184,4 @@ func parseDate(column, text string) (attendance.Date, error) {
 }
 
 // aboutPerson recognises the columns that reports repeat from a personnel file.
-var aboutPerson = table.HasWord(words("hire, hired, joined, joining, employment, job, location, site, office, branch, country, state, fte, eintritt, 入职")...)
+var aboutPerson = table.HasWord(words("hire, hired, joined, joining, employment, job, location, site, shop, store, office, branch, country, state, fte, eintritt, 入职")...)

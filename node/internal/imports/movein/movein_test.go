@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
-	"github.com/punchclock/punchclock/node/internal/imports/tally"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/internal/text/names"
@@ -31,6 +30,10 @@ func (cafe) LeaveKinds(context.Context, string) ([]string, error) {
 func (cafe) UsedKinds(context.Context, string) ([]string, error)           { return nil, nil }
 func (cafe) ImportAnswers(context.Context, string) ([]table.Answer, error) { return nil, nil }
 
+func (cafe) TakenIDs(context.Context, string, []string) (badges, erased []string, err error) {
+	return nil, nil, nil
+}
+
 func (cafe) WageCurrency(context.Context, string) (string, error) { return "EUR", nil }
 
 func (cafe) Settings(context.Context, string) ([]attendance.Settings, error) {
@@ -41,21 +44,25 @@ func (cafe) Settings(context.Context, string) ([]attendance.Settings, error) {
 
 func (cafe) Apply(context.Context, *change.Request, change.Change) (*change.Plan, error) {
 	plan := new(change.Plan)
-	for range tally.BatchSize {
+	for range rosterfile.BatchSize {
 		plan.Outcomes = append(plan.Outcomes, roster.Outcome{State: roster.Created})
 	}
 	return plan, nil
 }
 
-// understood returns what a dry run plans, refuses and warns of, or its error. An option is a date or an answer.
+// understood returns what a dry run plans, refuses and asks, or its error. An option is a date, a meaning or an answer.
 func understood(ctx context.Context, read Method, file, options string) string {
 	today, _ := attendance.ParseDate("2026-12-31")
 	in := &Import{Store: cafe{}, Roster: rosterfile.Import{Store: cafe{}, Request: new(change.Request), Change: roster.Change{DryRun: true, Today: today}}}
 	for option := range strings.FieldsSeq(options) {
 		if date, err := attendance.ParseDate(option); err == nil {
 			in.Date = date
-		} else {
+		} else if strings.Contains(option, ":") {
 			in.Options.Means = append(in.Options.Means, option)
+		} else if name, found := strings.CutPrefix(option, "encoding="); found {
+			in.Options.Encoding = name
+		} else {
+			in.Options.Answers = append(in.Options.Answers, option)
 		}
 	}
 	result, err := read(in, ctx, strings.NewReader(file))
@@ -68,15 +75,21 @@ func understood(ctx context.Context, read Method, file, options string) string {
 		lines = append(lines, strings.ReplaceAll(what, "2027-01-", ""))
 	}
 	for _, refused := range result.Refused {
-		lines = append(lines, fmt.Sprint("refused ", refused.Number))
+		if !table.IsHeld(refused) {
+			lines = append(lines, fmt.Sprint("refused ", refused.Number))
+		}
 	}
-	for _, warning := range result.Warnings {
-		lines = append(lines, "doubts "+warning.Field)
+	for _, doubt := range result.Findings.Doubts() {
+		if doubt.Code == table.Unexplained || doubt.Choices == nil || doubt.Choices[0].Parameter != "answer" {
+			lines = append(lines, result.Findings.Lines("line")...)
+		} else if doubt.Answer == "" {
+			lines = append(lines, fmt.Sprint("doubts ", doubt.Code, doubt.Lines))
+		}
 	}
 	return strings.Join(lines, "; ")
 }
 
-// A want that begins with "!" is a part of an error.
+// A want that begins with "!" is a part of an error or of a question.
 type examples map[string]struct{ file, options, want string }
 
 func (all examples) check(t *testing.T, read Method) {
@@ -98,8 +111,8 @@ var rotas = examples{
 	"Chinese dates":          {"姓名,2027年1月4日,2027年1月5日\nanna,9：00～17：00,休", "", twoDays},
 	"Chinese days":           {"工号,1月4日（周一）,1月5日 星期二\nanna,9-17,休息", "2027-01-04", twoDays},
 	"Chinese rows":           {"工号,日期,班次,上班时间,下班时间\nanna,2027/1/4,白班,9:00,17:00\nanna,2027/1/5,休,,", "", twoDays},
-	"GB18030":                {"\xd0\xd5\xc3\xfb,2027-01-04,2027-01-05\nanna,9-17,\xd0\xdd", "", twoDays},
-	"a week's total":         {"Name,2027-01-04,2027-01-05,Total\nanna,9-17,9-13,12\n7,9-17,off,40", "", "7 04 09:00–17:00; 7 05 off; anna 04 09:00–17:00; anna 05 09:00–13:00; doubts length"},
+	"GB18030":                {"\xd0\xd5\xc3\xfb,2027-01-04,2027-01-05\nanna,9-17,\xd0\xdd", "encoding=gb18030", twoDays},
+	"a week's total":         {"Name,2027-01-04,2027-01-05,Total\nanna,9-17,9-13,12\n7,9-17,off,40", "", "7 05 off; anna 04 09:00–17:00; anna 05 09:00–13:00; doubts longer_total[3]"},
 	"a total with leave":     {"Name,2027-01-04,2027-01-05,Total\nanna,AL,9-17,16", "Shift:AL=skip", "anna 05 09:00–17:00"},
 	"each date's hours":      {"Name,2027-01-04,,2027-01-05,\n,Shift,Hours,Shift,Hours\nanna,9-17,8,9-13,4", "", "anna 04 09:00–17:00; anna 05 09:00–13:00"},
 	"one cell":               {twoDates + "Kitchen,,\nAnna Berg,9-17,OFF\nBen Ott,,-", "", twoDays},
@@ -139,7 +152,9 @@ var rotas = examples{
 	"a row of leave":         {"Name,Date,Shift,Start,End\nanna,2027-01-04,Sick leave,9,17", "", ""},
 	"a doubtful name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Weekend on call,9,17", "", "!'Shift:Weekend on call=standby'"},
 	"an unknown name":        {"Name,Date,Shift,Start,End\nanna,2027-01-04,Early,9,17\n7,2027-01-04,Pikett,9,17", "", "!'Shift:Pikett=MEANING'"},
-	"other hours":            {"Name,Date,Start,End,Break,Hours\nanna,2027-01-04,9,17,30,7.5\n7,2027-01-04,9,18,,8", "", "7 04 09:00–18:00; anna 04 09:00–17:00, break 30 min; doubts length"},
+	"other hours":            {"Name,Date,Start,End,Break,Hours\nanna,2027-01-04,9,17,30,7.5\n7,2027-01-04,9,18,,8", "", "anna 04 09:00–17:00, break 30 min; doubts other_total[3]"},
+	"a length that counts":   {"Name,2027-01-04,,,Total\n,Start,Finish,Length,\nanna,09:00,17:30,7.5,7.5", "other_total=total", "anna 04 09:00–17:30, break 60 min"},
+	"ordinal dates":          {"Name,4th,5th\n,Monday,Tuesday\nanna,9-17,off\n\nName,11th,12th\n,Monday,Tuesday\nanna,off,", "2027-01-04", twoDays + "; anna 11 off"},
 	"a cancelled shift":      {"Name,Date,Start,End,Cancelled on\nanna,2027-01-04,9,17,2027-01-01", "", "refused 2"},
 	"an unknown site":        {"Name,Store,2027-01-04\nanna,Quay,9-17\n7,Mill,9-17", "", "!'Store:Mill=MEANING'"},
 }
@@ -196,11 +211,13 @@ var balances = examples{
 	"weeks":                   {"Name,Type,Weeks remaining\nanna,Leave,3", "2027-01-01", "refused 2"},
 	"carried and taken": {"Name,Allowance,Carried,Used,Balance\nanna,20,4,6,18\n7,20,4,1,23", "2027-01-01",
 		`anna "leave" 18 on 01, allowance 20; 7 "leave" 23 on 01, of which 3 carried over, allowance 20`},
-	"carried, perhaps taken": {"Name,Carried,Used,Balance\nanna,4,6,18", "2027-01-01", `anna "leave" 18 on 01, of which 4 carried over; doubts carried`},
+	"carried, perhaps taken":   {"Name,Carried,Used,Balance\nanna,4,6,18", "2027-01-01", "doubts carried[2]"},
+	"carried and spent":        {"Name,Carried,Used,Balance\nanna,4,3,18", "2027-01-01 carried=spent", `anna "leave" 18 on 01, of which 1 carried over`},
+	"carried in the allowance": {"Name,Allowance,Carried,Used,Balance\nanna,35,5,0,35", "2027-01-01", `anna "leave" 35 on 01, of which 5 carried over, allowance 30`},
 	"booked leave": {"Name,Allowance,Taken,Booked,Balance\nanna,20,5,3,12\n7,20,5,3,15", "2027-01-01",
 		`anna "leave" 12 on 01, after 3 booked for later dates, allowance 20; 7 "leave" 15 on 01, allowance 20`},
-	"booked, perhaps deducted":   {"Name,Booked,Balance\nanna,3,12", "2027-01-01", `anna "leave" 12 on 01; doubts booked`},
-	"figures that do not add up": {"Name,Accrued,Adjustment,Used,Balance\nanna,10,-1,4,5\n7,10,0,4,16", "2027-01-01", `anna "leave" 5 on 01; 7 "leave" 16 on 01; doubts figures`},
+	"booked, perhaps deducted":   {"Name,Booked,Balance\nanna,3,12", "2027-01-01", "doubts booked[2]"},
+	"figures that do not add up": {"Name,Accrued,Adjustment,Used,Balance\nanna,10,-1,4,5\n7,10,0,4,16", "2027-01-01", `anna "leave" 5 on 01; doubts figures[3]`},
 	"bad amounts":                {"Name,Balance (days),Allowance\nanna,2 weeks,\nanna,1.250,\nanna,,30\n7,3,200 h", "2027-01-01", "refused 2; refused 3; refused 4; refused 5"},
 }
 

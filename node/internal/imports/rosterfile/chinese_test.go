@@ -10,7 +10,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-func TestChineseFilesNeedNoOptions(t *testing.T) {
+func TestChineseFilesNeedNoOptionButTheirEncoding(t *testing.T) {
 	const leave = "工号,请假类型,开始时间,结束时间,时长,审批结果\n7,事假,"
 	for _, c := range []struct {
 		kind       roster.Kind
@@ -29,7 +29,7 @@ func TestChineseFilesNeedNoOptions(t *testing.T) {
 		for _, file := range []string{c.file, legacy} {
 			_, in := mustImport(t)
 			in.Change.DryRun = true
-			r, err := in.File(t.Context(), c.kind, strings.NewReader(file), rosterfile.FileOptions{})
+			r, err := in.File(t.Context(), c.kind, strings.NewReader(file), rosterfile.FileOptions{Encoding: "gb18030"})
 			if err != nil || len(r.Refused) > 0 || len(r.Planned) != 1 || !strings.HasSuffix(r.Planned[0], c.want) {
 				t.Errorf("%q plans %q and refuses %v, %v; want %s", file, r.Planned, r.Refused, err, c.want)
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -11,7 +12,9 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
@@ -31,7 +34,10 @@ type memory struct {
 	fail        error
 }
 
-func (m *memory) Apply(_ context.Context, _ *change.Request, c change.Change) (*change.Plan, error) {
+func (m *memory) Apply(_ context.Context, r *change.Request, c change.Change) (*change.Plan, error) {
+	if r.DryRun {
+		m = &memory{employees: maps.Clone(m.employees)}
+	}
 	refused := make(map[int]error)
 	switch list := c.(type) {
 	case change.ImportAnswers:
@@ -64,7 +70,7 @@ func (m *memory) Apply(_ context.Context, _ *change.Request, c change.Change) (*
 	return &change.Plan{Outcomes: outcomes}, nil
 }
 
-// RosterNames knows every name, so that no entry gets a warning.
+// RosterNames knows every name, so that no entry is in doubt.
 func (*memory) RosterNames(_ context.Context, _ string, _ roster.Kind, among ...string) ([]string, error) {
 	return slices.Clone(among), nil
 }
@@ -81,8 +87,18 @@ func (*memory) ImportAnswers(context.Context, string) ([]table.Answer, error) { 
 
 func (*memory) WithLastDay(context.Context, string) ([]string, error) { return nil, nil }
 
-func (*memory) LeaveDays(context.Context, string, []ledger.Stretch) ([]float64, error) {
+func (*memory) LeaveDays(context.Context, string, []ledger.Stretch) ([]ledger.Count, error) {
 	return nil, nil
+}
+
+func (*memory) TakenIDs(context.Context, string, []string) (badges, erased []string, err error) {
+	return nil, nil, nil
+}
+
+func (*memory) HeldRows(context.Context, string) ([]held.Row, error) { return nil, nil }
+
+func (*memory) SaveHeldRows(context.Context, access.Actor, string, []held.Row, []held.Row) error {
+	return nil
 }
 
 func (m *memory) Settings(context.Context, string) ([]attendance.Settings, error) {

@@ -65,9 +65,6 @@ func importRows[T any](ctx context.Context, in Import, from source, parse func(r
 			if in.kind == roster.Absences {
 				item.Days = float64(len(item.Entries))
 			}
-			if in.Progress != nil && from.file != nil && r.number%BatchSize == 0 {
-				in.Progress(from.file.Bytes())
-			}
 			if !r.otherPart && !yield(item) {
 				return
 			}

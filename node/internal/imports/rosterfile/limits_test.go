@@ -35,7 +35,7 @@ func (nameless) RosterNames(context.Context, string, roster.Kind, ...string) ([]
 	return nil, nil
 }
 
-func TestWarningsBeyondTheLimitAreCounted(t *testing.T) {
+func TestNotesBeyondTheLimitAreCounted(t *testing.T) {
 	m, in := mustImport(t)
 	in.Store = nameless{m}
 	lines := []string{"employee,date,kind"}
@@ -43,7 +43,7 @@ func TestWarningsBeyondTheLimitAreCounted(t *testing.T) {
 		lines = append(lines, "anna,"+d.String()+",leave")
 	}
 	r, err := in.File(t.Context(), roster.Absences, strings.NewReader(strings.Join(lines, "\n")), rosterfile.FileOptions{})
-	if want := "warnings: 1200, of which the first 1000 are listed"; err != nil || r.Created != 1200 || !strings.HasSuffix(r.String(), want) {
-		t.Errorf("%s, %v; want all created and %q", &r, err, want)
+	if err != nil || r.Created != 1200 || len(r.Findings.Notes) != 1000 || r.Findings.MoreNotes != 200 {
+		t.Errorf("%s, %v; want all created, and 1000 of the 1200 notes listed", &r, err)
 	}
 }

@@ -160,7 +160,11 @@ func (l *loop[T]) flush(ctx context.Context) error {
 		err = l.decide(ctx, doubtful, true)
 	}
 	if err != nil {
-		return fmt.Errorf("%s %d and later ones may not be imported; import them again: %w", l.result.Unit, cmp.Or(batch[0].Lines...), err)
+		return fmt.Errorf("%[1]s %[2]d to %[1]s %[3]d may be imported or not, later ones are not; import them again: %[4]w",
+			l.result.Unit, cmp.Or(batch[0].Lines...), cmp.Or(batch[len(batch)-1].Lines...), err)
+	}
+	if l.in.Progress != nil && l.File != nil {
+		l.in.Progress(l.File.Bytes())
 	}
 	return nil
 }

@@ -1,14 +1,12 @@
 package rosterfile_test
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 func TestPartsOfDays(t *testing.T) {
@@ -65,7 +63,7 @@ func TestPartsOfDays(t *testing.T) {
 	}
 }
 
-func TestAnUnusedColumnThatDecidesStopsTheImport(t *testing.T) {
+func TestAnUnusedColumnThatDecidesHoldsItsRowsBack(t *testing.T) {
 	for _, c := range []struct {
 		kind                       roster.Kind
 		header, usual, last, asked string
@@ -79,22 +77,26 @@ func TestAnUnusedColumnThatDecidesStopsTheImport(t *testing.T) {
 		{roster.Absences, "Is half", "No", "Yes", "half_day"},
 		{roster.Absences, "Amount", "1", "0.5", "days"},
 		{roster.Absences, "Amount", "8.00 hours", "4.00 hours", "hours"},
-		{roster.Absences, "Total hours", "8", "7.5", ""},
+		{roster.Absences, "Total hours", "8", "7.5", "total_hours"},
 		{roster.Absences, "Days remaining", "1", "0.5", ""},
 		{roster.Absences, "Away at", "", "13:00", "start_time"},
 		{roster.Absences, "Entered", "", "2026-05-31 13:00", ""},
 	} {
-		var file strings.Builder
-		fmt.Fprintln(&file, "employee,name,kind,date,"+c.header)
-		for i := range 300 {
-			fmt.Fprintf(&file, "e%d,E,leave,2026-07-01,%s\n", i, c.usual)
+		header, cells := "employee,name,", "E,"
+		if c.kind == roster.Absences {
+			header, cells = "employee,kind,date,", "leave,2026-07-01,"
 		}
-		fmt.Fprintln(&file, "z,Z,leave,2026-07-01,"+c.last)
-		m, in := mustImport(t)
-		_, err := in.File(t.Context(), c.kind, strings.NewReader(file.String()), rosterfile.FileOptions{})
-		fault := new(table.Error)
-		if errors.As(err, &fault); fault.Column != c.asked || (m.calls == 0) != (c.asked != "") {
-			t.Errorf("%+v: got %v after %d writes", c, err, m.calls)
+		var file strings.Builder
+		fmt.Fprintln(&file, header+c.header)
+		for i := range 300 {
+			fmt.Fprintf(&file, "e%d,%s\n", i, cells+c.usual)
+		}
+		fmt.Fprintln(&file, "z,"+cells+c.last)
+		_, in := mustImport(t)
+		r, err := in.File(t.Context(), c.kind, strings.NewReader(file.String()), rosterfile.FileOptions{})
+		offered := strings.Contains(strings.Join(r.Findings.Lines("line"), " "), "--map '"+c.asked+"="+c.header)
+		if lastIsHeld := r.Held > 0 && r.Refused[r.Held-1].Number == 302; offered != (c.asked != "") || lastIsHeld != offered {
+			t.Errorf("%+v: got %s, %v, %q", c, &r, err, r.Findings.Lines("line"))
 		}
 		opts := rosterfile.FileOptions{Ignore: []string{c.header}}
 		if r, err := in.File(t.Context(), c.kind, strings.NewReader(file.String()), opts); r.Created != 301 {

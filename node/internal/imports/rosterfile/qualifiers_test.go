@@ -45,10 +45,9 @@ func TestHolidaysOfSeveralRegionsAreNotMixed(t *testing.T) {
 	m, in := mustImport(t)
 	opts := rosterfile.FileOptions{
 		Calendar: "berlin",
-		Ask:      true,
 	}
-	if _, err := in.File(t.Context(), roster.Holidays, strings.NewReader(file), opts); err == nil || len(m.holidays) > 0 {
-		t.Fatalf("%v, %+v; want a refusal", err, m.holidays)
+	if r, err := in.File(t.Context(), roster.Holidays, strings.NewReader(file), opts); r.Held != 2 || len(m.holidays) > 0 {
+		t.Fatalf("%v, %+v; want both held back", err, m.holidays)
 	}
 	opts.Map = map[string]string{"calendar": "Bundesland"}
 	if _, err := in.File(t.Context(), roster.Holidays, strings.NewReader(file), opts); err != nil || m.holidays[1].Calendar != "BE" {

@@ -122,7 +122,8 @@ func StatusSorter(topic, what string, void ...string) table.Sorter {
 			{Name: meansImport, Words: slices.Concat(validWords, activeWords)}, {Name: meansSkip, Words: slices.Concat(voidWords, void)},
 		},
 		Titles:  slices.Concat(statusTitles, words("approval, approval state, decision, outcome, validity, genehmigung, freigabe")),
-		Except:  aboutPeople,
+		Headers: words("approval"),
+		Except:  slices.Concat(aboutPeople, words("by, comment, note")),
 		Suggest: when(table.HasWord(words("cancel, reject, declin, denied, withdraw, pending, waiting, storno")...), meansSkip),
 	}
 }
@@ -130,7 +131,7 @@ func StatusSorter(topic, what string, void ...string) table.Sorter {
 func badgeSorter(r *table.Reader) table.Sorter {
 	s := StatusSorter(badgeTopic, "which badges are valid",
 		slices.Concat(idleWords, words("lost, stolen, blocked, disabled, expired, returned, verloren, gesperrt, perdida, bloqueada, 挂失, 停用"))...)
-	s.Headers = words("card status, badge status, kartenstatus, ausweisstatus")
+	s.Headers = words("approval, card status, badge status, kartenstatus, ausweisstatus")
 	s.Neutral = table.OneOf(words("issued, assigned, enabled, in use, ok, 正常, 启用")...)
 	s.Settled = unlessEnded(r, "to")
 	return s
@@ -200,7 +201,8 @@ func (in Import) holidaySorters(r *table.Reader) []table.Sorter {
 	isLocal := table.HasWord(local...)
 	place := table.Sorter{
 		Topic: holidayPlaceTopic + in.calendar, What: "where each holiday applies", Usual: meansImport, Column: "region",
-		Meanings: []table.Meaning{{Name: meansImport}, {Name: meansSkip}},
+		MayBeUniform: true,
+		Meanings:     []table.Meaning{{Name: meansImport}, {Name: meansSkip}},
 		Headers: words("region, state, states, province, county, counties, country, canton, kanton, territor, jurisdiction, subdivision, " +
 			"location, site, sites, office, branch, applies, applicable, observed in, scope, land, länder, gilt, geltung, ámbito, provincia"),
 		Titles:   words("division, city, area, where, national, nationwide, bundesweit"),

@@ -1,15 +1,12 @@
 package rosterfile_test
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/internal/table"
 )
 
 func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
@@ -21,42 +18,42 @@ func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
 	for _, c := range []struct {
 		kind                roster.Kind
 		header, rows, means string
-		want                string // the rows that are created, skipped and refused, after the column that is asked about if the caller can answer
+		want                string // the rows that are created, skipped and refused, and those that each column in doubt holds back
 	}{
 		{people, "Status", "Active|Terminated", "", "1 0 1"},
 		{people, "Status", "Terminated", "", "0 0 1"},
 		{people, "Status", "Active|Terminated", "Status:terminated=skip", "1 1 0"},
 		{people, "Status,Last day", "A,|T,2026-01-31", "", "2 0 0"},
-		{people, "Status,Last day", "A,|T,2026-01-31|T,", "", "Status, or 3 0 0"},
-		{people, "Status", "3|0", "", "Status, or 2 0 0"},
-		{people, "Status", "Q|Q", "", "2 0 0"},
+		{people, "Status,Last day", "A,|T,2026-01-31|T,", "", "1 0 0, Status 2"},
+		{people, "Status", "3|0", "", "0 0 0, Status 2"},
+		{people, "Status", "Q|Q", "", "0 0 0, Status 2"},
 		{people, "Is active", "TRUE|FALSE", "", "1 0 1"},
-		{people, "Active", "x|", "", "Active, or 2 0 0"},
+		{people, "Active", "x|", "", "1 0 0, Active 1"},
 		{people, "Terminated?", "|Y", "", "1 0 1"},
-		{people, "Lifecycle", "Active|Alumni|Active", "", "Lifecycle, or 3 0 0"},
-		{people, "Tila,Last day", strings.Repeat("Töissä,|", 30) + strings.Repeat("Lähtenyt,2026-01-31|", 5) + "Lähtenyt,", "", "Tila, or 36 0 0"},
+		{people, "Lifecycle", "Active|Alumni|Active", "", "2 0 0, Lifecycle 1"},
+		{people, "Tila,Last day", strings.Repeat("Töissä,|", 30) + strings.Repeat("Lähtenyt,2026-01-31|", 5) + "Lähtenyt,", "", "5 0 0, Tila 31"},
 		{people, "Status", "Full-time|Part-time|On leave", "", "3 0 0"},
 		{people, "Gender,Marital status,Grade,State,Notes,Badge status", "F,Separated,Top,NY,left,Sent|M,Single,Low,NY,,Due|F,Single,Low,CA,,Due", "", "3 0 0"},
 		{people, "Employment type", "Full-time|Zero hours|Full-time", "", "3 0 0"},
-		{absences, "kind,Status", "leave,Genehmigt|leave,Stage 2", "", "Status, or 1 0 1"},
-		{absences, "kind,Status", "leave,Stage 2", "", "0 0 1"},
+		{absences, "kind,Status", "leave,Genehmigt|leave,Stage 2", "", "1 0 0, Status 1"},
+		{absences, "kind,Status", "leave,Stage 2", "", "0 0 0, Status 1"},
 		{absences, "kind,Status", "leave,Stage 2", "Status:*=import", "1 0 0"},
 		{absences, "kind,Approved", "leave,yes|leave,no|leave,", "", "2 1 0"},
 		{absences, "kind,Status,Cancelled", "leave,Approved,0|leave,Approved,1", "", "1 1 0"},
-		{absences, "kind,Cancelled", "leave,no|leave,yes|leave,partly", "", "Cancelled, or 1 1 1"},
-		{absences, "kind,Workflow", "leave,Done|leave,Rejected by HR", "", "Workflow, or 1 0 1"},
-		{absences, "kind,Paid", "leave,Yes|leave,No", "", "Paid, or 1 0 1"},
-		{absences, "kind,Paid", "leave,Yes|parental,No", "", "2 0 0"},
+		{absences, "kind,Cancelled", "leave,no|leave,yes|leave,partly", "", "1 1 0, Cancelled 1"},
+		{absences, "kind,Workflow", "leave,Done|leave,Rejected by HR", "", "0 0 0, Workflow 2"},
+		{absences, "kind,Paid", "leave,Yes|leave,No", "", "1 0 0, Paid 1"},
+		{absences, "kind,Paid", "leave,Yes|事假,No", "", "2 0 0"},
 		{absences, "kind,Reason,Employee status", "leave,Flight cancelled,Active|leave,,Left", "", "2 0 0"},
 		{holidays, "Bundesland", "bundesweit|BY|BE", "Bundesland:BY=import|Bundesland:*=skip", "2 1 0"},
-		{holidays, "Gebiet", "|DE-BY|DE-BE", "", "Gebiet, or 1 0 2"},
-		{holidays, "Jurisdiction", "nsw|vic", "", "Jurisdiction, or 0 0 2"},
+		{holidays, "Gebiet", "|DE-BY|DE-BE", "", "1 0 0, Gebiet 2"},
+		{holidays, "Jurisdiction", "nsw|vic", "", "0 0 0, Jurisdiction 2"},
 		{holidays, "Type", "Public holiday|Observance", "", "1 1 0"},
 		{holidays, "Type", "National|Observance", "", "1 1 0"},
-		{holidays, "Class", "Public|Optional", "", "Class, or 1 0 1"},
+		{holidays, "Class", "Public|Optional", "", "1 0 0, Class 1"},
 		{holidays, "isOffDay", "true|false|false|false", "", "3 1 0"}, // 2 and 3 January are a weekend
 		{holidays, "备注", "放假|补班", "", "2 0 0"},
-		{absences, "kind,Status", "leave,Approved|leave,", "", "Status, or 1 0 1"},
+		{absences, "kind,Status", "leave,Approved|leave,", "", "1 0 0, Status 1"},
 		{roster.Assignments, "Cancelled on", "|2027-01-02", "", "1 0 1"},
 		{holidays, "Day,Country,Type", "Friday,DE,Fixed|Monday,DE,Movable|Monday,DE,Fixed", "", "3 0 0"},
 		{roster.Badges, "Card status,to", "Active,|Lost,|Lost,2026-01-31", "", "2 1 0"},
@@ -70,18 +67,14 @@ func TestAColumnThatSortsRowsIsReadOrAskedAbout(t *testing.T) {
 			Calendar: "home",
 			Means:    strings.FieldsFunc(c.means, func(r rune) bool { return r == '|' }),
 		}
-		asked, unasked, _ := strings.Cut(c.want, ", or ")
-		for ask, want := range map[bool]string{true: asked, false: cmp.Or(unasked, asked)} {
-			opts.Ask = ask
-			_, in := mustImport(t)
-			r, err := in.File(t.Context(), c.kind, strings.NewReader(strings.Join(lines, "\n")), opts)
-			got := fmt.Sprint(r.Created, len(r.Skipped), len(r.Refused))
-			if fault, ok := errors.AsType[*table.Error](err); ok && fault.Questions != nil {
-				got = fault.Candidates[0]
-			}
-			if warned := r.Report != nil && strings.Contains(r.Report.String(), "warning: the column"); got != want || (!ask && unasked != "" && !warned) {
-				t.Errorf("%s with %s = %s and %q, asking: %t: got %s (%v, %v), want %s", c.kind, c.header, c.rows, c.means, ask, got, err, r.Refused, want)
-			}
+		_, in := mustImport(t)
+		r, err := in.File(t.Context(), c.kind, strings.NewReader(strings.Join(lines, "\n")), opts)
+		got := fmt.Sprint(r.Created, len(r.Skipped), len(r.Refused)-r.Held)
+		for _, doubt := range r.Findings.Doubts() {
+			got += fmt.Sprint(", ", doubt.Column, " ", doubt.Rows)
+		}
+		if got != c.want {
+			t.Errorf("%s with %s = %s and %q: got %s (%v, %v), want %s", c.kind, c.header, c.rows, c.means, got, err, r.Refused, c.want)
 		}
 	}
 }

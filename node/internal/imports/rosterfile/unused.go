@@ -7,11 +7,11 @@ import (
 
 var (
 	// aboutStaff recognises what personnel files say about people besides their employment.
-	aboutStaff = table.HasWord(words("probation, visa, permit, licence, license, review, training, insurance, benefit, passport, race, ethnicity, " +
-		"religion, blood, education, degree, citizen, country, state, job, grade, level, location, site, office, branch, pay, salary, rate, bank, " +
-		"probezeit, 试用, 学历, 民族, 籍贯, 岗位")...)
-	aboutRequests = table.HasWord(words("reason, balance, remaining, entitlement, allowance, accrued, available, location, site, office, job, " +
-		"grund, saldo, anspruch, motivo, 余额, 剩余")...)
+	aboutStaff = table.HasWord(append(words("probation, visa, permit, licence, license, review, training, insurance, benefit, passport, race, ethnicity, "+
+		"religion, blood, education, degree, citizen, country, state, job, grade, level, location, site, office, branch, pay, salary, rate, bank, "+
+		"probezeit, 试用, 学历, 民族, 籍贯, 岗位, employment type, employee type, badge, card"), otherStatuses...)...)
+	aboutRequests = table.HasWord(append(words("entered, balance, remaining, entitlement, allowance, accrued, available, location, site, office, job, "+
+		"saldo, anspruch, 余额, 剩余"), aboutPeople...)...)
 )
 
 // lacksOf describes the columns that a kind of file may have under unknown headers.

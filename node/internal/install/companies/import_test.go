@@ -179,7 +179,7 @@ func TestFilesOfSpreadsheets(t *testing.T) {
 }
 
 func TestUnreadableLinesAreRefused(t *testing.T) {
-	file := "company,name,home_region,time_zone\r\nacme,Acme,us-east,UTC\r\n" +
+	file := "\uFEFFcompany,name,home_region,time_zone\r\nacme,Acme,us-east,UTC\r\n" +
 		"\uFEFFb,B,us-east,UTC\r\n" + // only the start of the file may have a mark
 		"c,C\xff,us-east,UTC\r\n" + "d,D\x00,us-east,UTC\r\n" + "e,\uFFFD,us-east,UTC\r\n" +
 		"f," + strings.Repeat("x", 2*table.MaxRowBytes) + ",us-east,UTC\r\n" + "g,G,us-east,UTC"

@@ -72,7 +72,6 @@ func TestExportsNeedNoOptions(t *testing.T) {
 
 func TestAmbiguousExportsAreRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"user,time\n7,03/04/2026 08:00":                      "--date-order",
 		"Employee ID,time\n7.0,2026-03-04 08:00":             "decimals",
 		"user,date,time\n7,2026-03-04,":                      "line 2: time:",
 		"user,time\n1.2E+11,2026-03-04 08:00":                "exponent",

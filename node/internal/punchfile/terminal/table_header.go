@@ -164,7 +164,7 @@ func (t *punchTable) sort(ctx context.Context) error {
 		company = people.Company()
 	}
 	sorters := company.Sorters()
-	if !t.Has("out") {
+	if t.Has("kind") {
 		// A list of punches may repeat the direction in a second column, which says nothing against a row.
 		rowType := &sorters[0]
 		know := rowType.Know

@@ -23,6 +23,7 @@ func readCard(t *testing.T, text string) string {
 				{ID: "c", Name: "Cy Lee", Postings: []attendance.Posting{{Site: "loop"}, {From: moved, Site: "pier"}}},
 			}, nil
 		},
+		LoadTaken: func([]string) (badges, erased []string, err error) { return []string{"07"}, []string{"M"}, nil },
 		LoadCompany: func() (table.TimecardCompany, error) {
 			workplace := &attendance.Workplace{
 				Sites: []attendance.Site{{ID: "loop", Name: "The Loop", Zone: "America/Chicago"}, {ID: "pier", Name: "Old Pier", PayCode: "20"}},
@@ -36,14 +37,11 @@ func readCard(t *testing.T, text string) string {
 	}
 	code := func(err error) string {
 		if e, ok := errors.AsType[*table.Error](err); ok {
-			if len(e.Questions) > 0 {
-				return "asks " + e.Questions[0].Topic
-			}
 			return fmt.Sprintf("%s(%s)", e.Code, e.Column)
 		}
 		return err.Error()
 	}
-	r, err := Open(t.Context(), fileOf(text), Config{Company: "acme", Repeated: RepeatedRefuse}, table.Options{People: people, Ask: true})
+	r, err := Open(t.Context(), fileOf(text), Config{Company: "acme", Repeated: RepeatedRefuse}, table.Options{People: people})
 	if err != nil {
 		return code(err)
 	}
@@ -54,6 +52,12 @@ func readCard(t *testing.T, text string) string {
 		} else {
 			post := p.Job + strings.TrimPrefix(p.Source, table.TimecardSource)
 			parts = append(parts, strings.TrimSpace(fmt.Sprint(p.Employee, " ", p.Kind, p.At.UTC().Format(" 2/15:04 "), post)))
+		}
+	}
+	if doubts := r.Report().Doubts(); doubts != nil {
+		parts = nil
+		for _, doubt := range doubts {
+			parts = append(parts, strings.TrimSpace(fmt.Sprint("asks ", doubt.Code, " ", doubt.Column)))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -89,23 +93,23 @@ var timecards = []struct{ name, file, want string }{
 	{"the next day in Chinese", card + cardDay + "8:00,次日 09:00\na,2026-12-09,次日00:10,次日 08:00", "a in 7/08:00, a out 8/09:00, a in 10/00:10, a out 10/08:00"},
 	{"full-width digits", card + "\na,２０２６/１２/７,８:００,１６:００", dayShift},
 	{"another's name", card + ",First name,Last name" + cardDay + "8:00,16:00,Anita,Peña" + cardDay + "17:00,18:00,Cy,Lee", dayShift + ", contradiction(name)"},
-	{"unknown out", "employee\ttime\tWeg\na\t2026-12-07 08:00\t16:00", "unused_column(out)"},
-	{"unknown direction", "employee,time,Key\na,2026-12-07 08:00,Check Out", "unused_column(kind)"},
-	{"unknown pair", card + ",PM in,PM out" + cardDay + "8:00,12:00,13:00,17:00", "unused_column(out2)"},
-	{"unknown break", card + ",Lunch taken" + cardDay + "8:00,16:00,45", "unused_column(break_length)"},
-	{"unknown break times", card + ",To lunch,From lunch" + cardDay + "8:00,16:00,12:00,12:30", "unused_column(break_start)"},
-	{"unpaid hours", card + ",Unpaid,Total" + cardDay + "8:00,17:00,1,8", "unused_column(break_length)"},
+	{"unknown out", "employee\ttime\tWeg\na\t2026-12-07 08:00\t16:00", "asks unused_column Weg"},
+	{"unknown direction", "employee,time,Key\na,2026-12-07 08:00,Check Out", "asks unexplained Key"},
+	{"unknown pair", card + ",PM in,PM out" + cardDay + "8:00,12:00,13:00,17:00", "asks unused_column PM in, asks unused_column PM out"},
+	{"unknown break", card + ",Lunch taken" + cardDay + "8:00,16:00,45", "asks unused_column Lunch taken"},
+	{"unknown break times", card + ",To lunch,From lunch" + cardDay + "8:00,16:00,12:00,12:30", "asks unused_column To lunch, asks unused_column From lunch"},
+	{"unpaid hours", card + ",Unpaid,Total" + cardDay + "8:00,17:00,1,8", "asks unexplained Unpaid, asks other_total"},
 	{"rows that are no work", card + ",Type" + cardDay + "8:00,16:00,Work" + cardDay + "12:00,13:00,Unpaid break" + cardDay + "17:00,19:00,Vacation",
 		dayShift + ", bad_shift(entry_type), bad_shift(entry_type)"},
-	{"unknown type", card + ",What" + cardDay + "8:00,16:00,Bar" + cardDay + "17:00,19:00,PTO", "asks timecard_type"},
+	{"unknown type", card + ",What" + cardDay + "8:00,16:00,Bar" + cardDay + "17:00,19:00,PTO", "asks unexplained What"},
 	{"time off in other words", card + ",Earning" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,Sick Pay", dayShift + ", bad_shift(entry_type)"},
-	{"a code that could be either", card + ",Pay Code" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,Holiday", "asks timecard_type"},
+	{"a code that could be either", card + ",Pay Code" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,Holiday", "asks unexplained Pay Code"},
 	{"a remembered code", card + ",Code" + cardDay + "8:00,16:00,Regular" + cardDay + "17:00,19:00,X9", dayShift},
 	{"a deleted row", card + ",Deleted" + cardDay + "8:00,16:00,no" + cardDay + "17:00,19:00,yes", dayShift},
 	{"a list with validity and jobs", "employee,time,kind,Valid,Role\na,2026-12-07 08:00,in,yes,Host\na,2026-12-07 09:00,out,no,Host", "a in 7/08:00 host"},
 	{"jobs and sites", card + ",Job Title,Location" + cardDay + "8:00,9:00,line cook,20\nm,2026-12-07,8:00,9:00,K1,The Loop",
 		"a in 7/08:00 cook.at.pier, a out 7/09:00, m in 7/14:00 cook.at.loop, m out 7/15:00"},
-	{"an unknown site", card + ",Store" + cardDay + "8:00,9:00,pier" + cardDay + "10:00,11:00,Uptown", "asks site"},
+	{"an unknown site", card + ",Store" + cardDay + "8:00,9:00,pier" + cardDay + "10:00,11:00,Uptown", "asks unexplained Store"},
 	{"zones by date", card + "\nc,2026-12-07,8:00,\nc,2026-12-08,8:00,\nc,2026-12-28,8:00,", "c in 7/14:00, c in 8/08:00, c in 28/07:00"},
 	{"a break when clocks go back", card + ",Break\nc,2026-10-31,22:00,6:00,30", "c in 1/03:00, c break_start 1/07:15, c break_end 1/07:45, c out 1/12:00"},
 	{"a break when clocks go forward", card + ",Break\nc,2026-03-07,23:00,7:00,30", "c in 8/05:00, c break_start 8/08:15, c break_end 8/08:45, c out 8/12:00"},
@@ -120,8 +124,22 @@ var timecards = []struct{ name, file, want string }{
 	{"time and pair", card + ",Time" + cardDay + "8:00,16:00,8:00", "ambiguous_column(time)"},
 	{"half a pair", "Name,Date,Start time,Duration" + cardDay + "8:00,8:00", "missing_column(out)"},
 	{"decimals", "Employee ID,Time\n7.0,2026-12-07 08:00", "7 auto 7/08:00"},
+	{"ids that are nearly right", card + "\nA,2026-12-07,8:00,16:00\n007,2026-12-07,8:00,", dayShift + ", 7 in 7/08:00"},
+	{"a badge that is nearly an id", card + "\n07,2026-12-07,8:00,", "07 in 7/08:00"},
+	{"an erased id", card + "\nM,2026-12-07,8:00,", "asks unknown_employee"},
+	{"an id in two forms", card + "\n007,2026-12-07,8:00,\n7,2026-12-08,8:00,", "asks lookalike"},
+	{"an id with an unknown name", card + ",Name\n007,2026-12-07,8:00,,Zoe Ruiz", "asks lookalike"},
+	{"a break that is named paid", card + ",Break Name,Break Start,Break End" + cardDay + "8:00,16:00,Paid Break,10:00,10:15", dayShift},
+	{"a break that is ticked as paid", card + ",Break,Break Paid" + cardDay + "8:00,16:00,30,Yes", dayShift},
+	{"no unpaid break", card + ",Break Start,Break End,Unpaid break,Paid break" + cardDay + "8:00,16:00,10:00,10:15,0.00,0.25", dayShift},
+	{"a paid total with the break", card + ",Break Start,Break End,Paid hours" + cardDay + "8:00,16:00,10:00,10:15,8", dayShift},
+	{"any total with the break", card + ",Break Start,Break End,Hours" + cardDay + "8:00,16:00,10:00,10:15,8", "asks other_total"},
+	{"a second meal", card + ",Break Start,Break End,Unpaid breaks" + cardDay + "8:00,16:00,9:00,9:30,1.00",
+		"a in 7/08:00, a break_start 7/09:00, a break_end 7/09:30, a out 7/16:00, a break_start 7/12:30, a break_end 7/13:00"},
+	{"a break row that is wrong", card + ",Break Start,Break End" + cardDay + "8:00,16:00,,\n,,,,17:00,17:30", "asks dependent"},
 	{"terminal", "User ID,Time\n7,2026-12-07 08:00", "needs_terminal()"},
 	{"nothing lacks", "employee,time,kind,Start,End,Name,Name\na,2026-12-07 08:00,in,#N/A,16:00,,", "a in 7/08:00"},
+	{"a list with doubtful dates", "employee,time\na,03/04/2026 08:00", "asks ambiguous_date_order"},
 	{"no punch", "employee,time,Created at\na,2026-12-07 08:00,2026-12-07 08:01", "a auto 7/08:00"},
 }
 

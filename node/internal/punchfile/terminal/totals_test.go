@@ -8,7 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/table"
 )
 
-// doubtsAbout returns the lines that a program's import warns of or refuses.
+// doubtsAbout returns the lines that a program's import asks about or refuses.
 func doubtsAbout(t *testing.T, text string) (lines []string) {
 	r, err := Open(t.Context(), fileOf(text), Config{Company: "acme", Source: "old", Zone: time.UTC, Repeated: RepeatedRefuse}, table.Options{})
 	if err != nil {
@@ -24,8 +24,10 @@ func doubtsAbout(t *testing.T, text string) (lines []string) {
 	for _, s := range r.Report().Skipped {
 		lines = append(lines, fmt.Sprint("skipped ", s.Line))
 	}
-	for _, w := range r.Report().Warnings {
-		lines = append(lines, fmt.Sprint(w.Line, " gives ", w.Value))
+	for _, doubt := range r.Report().Doubts() {
+		for _, f := range doubt.Examples {
+			lines = append(lines, fmt.Sprint(f.Line, " gives ", f.Value))
+		}
 	}
 	return lines
 }
@@ -43,13 +45,13 @@ func TestATimecardIsComparedWithWhatElseItSays(t *testing.T) {
 		card + "Overtime,Late" + day + "08:00,12:00,0,no" + day + "13:00,17:00,1,yes":    "[]",
 		card + "Hours" + day + "08:00,,8":                                                "[2 gives 0:00]",
 		card + "Deleted at" + day + "08:00,12:00," + day + "13:00,17:00,2026-12-08":      "[refused 3]",
-		card + "Pay Code" + day + "08:00,12:00,REG" + day + "13:00,17:00,VAC":            "[refused 3]",
-		card + "Rest days,workDate" + day + "08:00,12:00,1,1796601600000":                "[]",
-		card + "Hours" + day + ",,8:00" + "\nb,2026-12-07,,,0":                           "[skipped 2 skipped 3 2 gives 0:00]",
+		card + "Pay Code" + day + "08:00,12:00,REG" + day + "13:00,17:00,VAC":            "[3 gives VAC]",
+		card + "Rest days,workDate" + day + "08:00,12:00,1,1796601600000":                "[2 gives 1]",
+		card + "Hours" + day + ",,8:00" + "\nb,2026-12-07,,,0":                           "[refused 2 skipped 3 2 gives 0:00]",
 		card + "jobcode_1" + day + "08:00,12:00,Acme" + day + "12:00,13:00,LUNCH":        "[3 gives LUNCH]",
 		card + "Job" + day + "08:00,12:00,Lunch service" + day + "13:00,17:00,Vacation":  "[3 gives Vacation]",
-		card + "Type" + day + "08:00,12:00,A" + day + "13:00,17:00,B":                    "[]",
-		card + "Break,Break type" + day + "08:00,12:00,10,Rest" + day + "13:00,17:00,0,": "[refused 2]",
+		card + "Type" + day + "08:00,12:00,A" + day + "13:00,17:00,B":                    "[2 gives A 3 gives B]",
+		card + "Break,Break type" + day + "08:00,12:00,10,Rest" + day + "13:00,17:00,0,": "[2 gives Rest]",
 	} {
 		if got := fmt.Sprint(doubtsAbout(t, file)); got != want {
 			t.Errorf("%q: got %s, want %s", file, got, want)
