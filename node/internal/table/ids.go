@@ -80,6 +80,14 @@ func (m *IDs) Match(id, name string) (string, []Finding) {
 	return person, []Finding{doubt}
 }
 
+// CheckErased refuses the id of a person who was erased, because storing it would bring a trace of her back.
+func (m *IDs) CheckErased(id string) error {
+	if m == nil || !m.erased[id] {
+		return nil
+	}
+	return fault(UnknownPerson, "employee", id, "belonged to a person who was erased")
+}
+
 // Unknown returns a doubt if the punches under an id would count for nobody. A company without a roster knows people only by their ids.
 func (m *IDs) Unknown(id string) []Finding {
 	if m == nil || m.people.IsEmpty() || m.people.Has(id) || m.badges[id] {

@@ -213,11 +213,12 @@ func readLength(text string) (readings []length) {
 	return readings
 }
 
-// nearest returns the reading that is nearest to an amount. It passes over the rare reading of "7.50" as 7:50, which has no tolerance.
+// nearest returns the reading that is nearest to an amount. It passes over the rare reading of "7.50" as 7:50, which has no tolerance,
+// and takes "40" for minutes only if those are near.
 func (s statement) nearest(amount time.Duration) time.Duration {
 	best := s.readings[0].value
 	for _, l := range s.readings {
-		if l.tolerance > 0 && (amount-l.value).Abs() < (amount-best).Abs() {
+		if off := (amount - l.value).Abs(); l.tolerance > 0 && off < amount/2 && off < (amount-best).Abs() {
 			best = l.value
 		}
 	}

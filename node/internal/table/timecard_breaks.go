@@ -32,7 +32,7 @@ func (t *Totals) Worked(row *Row, h ShiftHours, fit func(time.Duration) bool) {
 		return
 	case differs && total.readings == nil:
 		total = bySum
-	case !total.excludes(h.Net):
+	case !total.excludes(h.Net), t.mayBeGross() && agrees(h.Gross):
 		return
 	}
 	stated := total.nearest(h.Net)

@@ -146,8 +146,12 @@ func (t *Totals) Finish() {
 	}
 	for _, row := range t.day {
 		running += row.hours
-		row.fits = !row.excludes(row.hours, running, whole, t.earlier+running)
-		isRunning := row.fits && row.excludes(row.hours, running, whole)
+		gross := row.hours
+		if t.mayBeGross() {
+			gross += row.breaks
+		}
+		row.fits = !row.excludes(row.hours, gross, running, whole, t.earlier+running)
+		isRunning := row.fits && row.excludes(row.hours, running, whole) // or gross, so that it says nothing about pay
 		switch {
 		case isRunning:
 		case t.Defer && len(t.deferred) < maxDeferred:
@@ -158,6 +162,11 @@ func (t *Totals) Finish() {
 	}
 	t.earlier += whole
 	t.day = t.day[:0]
+}
+
+// mayBeGross reports whether a total may include the breaks without contradicting them, because the file itself calls those unpaid.
+func (t *Totals) mayBeGross() bool {
+	return !t.lengths.Paid && (saysUnpaid(t.reader.Header("break_length")) || t.reader.sorts(breakTopic))
 }
 
 // Waits reports whether any row waits for ComparePay.

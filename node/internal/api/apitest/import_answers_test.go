@@ -24,7 +24,7 @@ func TestACompanyRemembersItsAnswers(t *testing.T) {
 	s := newShop(t, "anna")
 	const file = "employee,name,Last day,Status\nben,Ben,,Active\ncleo,Cleo,,T\n"
 	importSays(t, s, "employees?dry_run=1&means=Status:T=skip", file, 200, "created:1")
-	importSays(t, s, "employees?ask=1", file, 400, "required:true")
+	importSays(t, s, "employees", file, 200, "required:true")
 
 	path := filepath.Join(t.TempDir(), "staff.csv")
 	s.must(os.WriteFile(path, []byte(file), 0o600))
@@ -45,7 +45,7 @@ func TestACompanyRemembersItsAnswers(t *testing.T) {
 	Call[object](s, s.TokenOf("employee", "anna"), "GET /v1/import-answers", nil, 403)
 	Call[object](s, kiosk, "PUT /v1/import-answers", none, 403)
 	Call[object](s, s.Token, "PUT /v1/import-answers", none, 204)
-	importSays(t, s, "employees?ask=1", file, 400, "required:true")
+	importSays(t, s, "employees", file, 200, "required:true")
 }
 
 func TestTheOldestAnswersMakeRoom(t *testing.T) {
@@ -75,7 +75,7 @@ func TestImportsKnowTheSitesAndZonesOfEachDate(t *testing.T) {
 	}
 
 	const file = "employee,name,Start date,Outlet\nann,Ann,2025-03-01,Munich\nben,Ben,2025-08-01,B2\n"
-	importSays(t, s, "employees?ask=1", file, 400, "suggestion:muc")
+	importSays(t, s, "employees", file, 200, "suggestion:muc")
 	importSays(t, s, "employees?means=Outlet:Munich=muc&means=Outlet:B2=Berlin", file, 200, "created:2")
 	got := fmt.Sprint(Call[object](s, s.Token, "GET /v1/roster/employees?fresh=1", nil, 200), Call[object](s, s.Token, "GET /v1/employees/ann?fresh=1", nil, 200))
 	for _, want := range []string{"2025-02-28T15:00:00", "2025-07-31T22:00:00", "2025-03-01", "muc"} {

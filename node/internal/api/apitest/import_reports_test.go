@@ -3,7 +3,6 @@ package apitest
 import (
 	"fmt"
 	"net/url"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -34,13 +33,15 @@ func officeShop(t *testing.T) *Shop {
 // importReading is what a preview says about a file.
 type importReading struct {
 	Refused []struct{ Detail string }
+	Held    int
+	Doubts  []table.Cause
 	Causes  []table.Cause
 	File    table.Report
 	Impact  effect.Impact
 	Fault   *table.Error
 }
 
-// outline gives the change of a column for each person, and then the refusals and the causes of the warnings.
+// outline gives the change of a column for each person, and then the refusals, the open doubts and the notes.
 func (r *importReading) outline(column string) string {
 	if r.Fault != nil {
 		return "stopped: " + string(r.Fault.Code)
@@ -57,8 +58,13 @@ func (r *importReading) outline(column string) string {
 		}
 		parts = append(parts, fmt.Sprintf("%.4g", hours))
 	}
-	if len(r.Refused) > 0 {
-		parts = append(parts, fmt.Sprint("refused ", len(r.Refused)))
+	if len(r.Refused) > r.Held {
+		parts = append(parts, fmt.Sprint("refused ", len(r.Refused)-r.Held))
+	}
+	for _, c := range r.Doubts {
+		if c.Answer == "" {
+			parts = append(parts, fmt.Sprintf("%s?%v %.4g", c.Code, c.Lines, c.Hours+c.Days))
+		}
 	}
 	for _, c := range r.Causes {
 		parts = append(parts, fmt.Sprintf("%s%v %.4g", c.Code, c.Lines, c.Hours+c.Days))
@@ -66,18 +72,16 @@ func (r *importReading) outline(column string) string {
 	return strings.Join(parts, ", ")
 }
 
-// advice returns the first message that may name an option.
-func (r *importReading) advice() string {
-	switch {
-	case r.Fault != nil:
-		return r.Fault.Message
-	case len(r.Causes) > 0:
-		return r.Causes[0].Examples[0].Message
+// advice returns the messages and the options of the doubts.
+func (r *importReading) advice() (text string) {
+	for _, doubt := range r.Doubts {
+		text += doubt.Examples[0].Message
+		for _, choice := range doubt.Choices {
+			text += " " + choice.Parameter + "=" + choice.Value
+		}
 	}
-	return ""
+	return strings.ReplaceAll(strings.ReplaceAll(text, "the parameter means '", "means="), "'", "")
 }
-
-var advisedOption = regexp.MustCompile(`the parameter (\w+) (?:'([^']*)'|"([^"]*)")`)
 
 func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 	t.Parallel()
@@ -86,13 +90,13 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 	const cards, absences = "punch-files?", "roster/absences?"
 	for name, c := range map[string]struct {
 		route, file, want string
-		advised           string // what the file gives with the options in its first message
+		advised           string // some of the options that its doubts offer, and then what the file gives with them
 	}{
-		"totals after lunch": {cards, "Name,In,Out,Worked Hours\nAnna Berg,<-9> 09:00,<-9> 18:00,8.0\nAnna Berg,<-8> 09:00,<-8> 18:00,7.0", "16, 0, other_total[3] 1", ""},
+		"totals after lunch": {cards, "Name,In,Out,Worked Hours\nAnna Berg,<-9> 09:00,<-9> 18:00,8.0\nAnna Berg,<-8> 09:00,<-8> 18:00,7.0", "8, 0, other_total?[3] 2", "answer=other_total=keep => 16, 0"},
 		"totals with lunch":  {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,09:00,18:00,9\nBen Ott,<-9>,09:00,18:00,9", "8, 8, other_pay[2 3] 2", ""},
 		"a day in two rows":  {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,09:00,15:00,5\nAnna Berg,<-9>,15:00,18:00,3", "8, 0", ""},
 		"a total under any heading": {
-			cards, "No,Name,Date,In,Out,Rate,Kesto\n1,Anna Berg,<-9>,13:00,17:00,9.5,4.00\n2,Anna Berg,<-8>,09:00,18:00,9.5,7.50", "12, 0, other_total[3] 0.5", "",
+			cards, "No,Name,Date,In,Out,Rate,Kesto\n1,Anna Berg,<-9>,13:00,17:00,9.5,4.00\n2,Anna Berg,<-8>,09:00,18:00,9.5,7.50", "4, 0, other_total?[3] 1.5", "",
 		},
 		"a total that is money": {cards, "Name,Date,In,Out,Length,Total\nAnna Berg,<-9>,13:00,17:00,4,0\nAnna Berg,<-8>,09:00,18:00,8,0", "12, 0", ""},
 		"planned hours and methods": {
@@ -100,13 +104,13 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		},
 		"a paid break": {
 			cards, "Name,Date,In,Out,Break Start,Break End,Break Paid\nAnna Berg,<-9>,13:00,18:00,15:00,15:30,Yes\nBen Ott,<-9>,13:00,18:00,15:00,15:30,No",
-			"4.5, 4.5, break_pay[1] 0", "5, 4.5",
+			"5, 4.5", "",
 		},
-		"a question about that": {
-			cards + "ask_values=1&", "Name,Date,In,Out,Break,Unpaid?\nAnna Berg,<-9>,13:00,18:00,0:30,No\nBen Ott,<-9>,13:00,18:00,0:30,Yes", "stopped: unused_column", "5, 4.5",
+		"an unpaid break": {
+			cards, "Name,Date,In,Out,Break,Unpaid?\nAnna Berg,<-9>,13:00,18:00,0:30,No\nBen Ott,<-9>,13:00,18:00,0:30,Yes", "5, 4.5", "",
 		},
 		"lunch as a project": {
-			cards, "Name,Date,In,Out,Project\nAnna Berg,<-9>,13:00,15:00,Roof\nAnna Berg,<-9>,15:00,15:30,Lunch", "2.5, 0, not_work[3] 0.5", "2, 0",
+			cards, "Name,Date,In,Out,Project\nAnna Berg,<-9>,13:00,15:00,Roof\nAnna Berg,<-9>,15:00,15:30,Lunch", "0, 0, dependent?[2] 2, not_work?[3] 0.5", "answer=not_work=skip => 2, 0",
 		},
 		"timestamps below two lines of headings": {
 			cards, "姓名,日期,workDate,上班1打卡时间,下班1打卡时间,请假,\n,,,,,事假(天),病假(天)\nAnna Berg,<-9>,1797177600000,09:00,18:00,,", "8, 0", "",
@@ -118,23 +122,25 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		},
 		"a group of planned times": {cards, "Name,Date,Scheduled,,Actual,\n,,In,Out,In,Out\nAnna Berg,<-9>,13:00,18:00,14:00,17:00", "3, 0", ""},
 		"a group of unknown breaks": {
-			cards, "Name,Date,In,Out,Meal,\n,,,,Leaves,Returns\nAnna Berg,<-9>,13:00,18:00,15:00,15:30", "stopped: unused_column", "4.5, 0",
+			cards, "Name,Date,In,Out,Meal,\n,,,,Leaves,Returns\nAnna Berg,<-9>,13:00,18:00,15:00,15:30",
+			"0, 0, unused_column?[2] 5, unused_column?[2] 5", "map=break_start=Meal Leaves&map=break_end=Meal Returns => 4.5, 0",
 		},
 		"a later pair of times": {
-			cards, "Name,Date,In,Out,Extra From,Extra To\nAnna Berg,<-9>,13:00,18:00,19:00,21:00", "5, 0, unused_column[1] 0", "7, 0",
+			cards, "Name,Date,In,Out,Extra From,Extra To\nAnna Berg,<-9>,13:00,18:00,19:00,21:00",
+			"0, 0, unused_column?[2] 5, unused_column?[2] 5", "map=in2=Extra From&map=out2=Extra To => 7, 0",
 		},
 		"a label between the rows": {
 			cards, "Name,Date,In,Out\nAnna Berg,,,\n,<-9>,09:00,18:00\n,Open shifts,,\n,<-8>,09:00,18:00", "8, 0, refused 1", "",
 		},
 		"a row that calls itself open": {
-			cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,\n,<-8>,09:00,18:00,Open shift", "0, 0, refused 2", "",
+			cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,\n,<-8>,09:00,18:00,Open shift", "0, 0, unnamed?[3 4] 18", "",
 		},
-		"a note about opening": {cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,Open the shop", "8, 0", ""},
+		"a note about opening": {cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,Open the shop", "0, 0, unnamed?[3] 9", "repeat_names=1 => 8, 0"},
 		"a job that is unassigned": {
-			cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,\n,<-8>,09:00,18:00,未分配", "0, 0, refused 2", "16, 0",
+			cards, "Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-9>,09:00,18:00,\n,<-8>,09:00,18:00,未分配", "0, 0, unnamed?[3 4] 18", "repeat_names=1 => 16, 0",
 		},
 		"rows below a list of names": {
-			cards, "Name,Date,In,Out\nAnna Berg,,,\nBen Ott,,,\n,<-9>,09:00,18:00\n,<-8>,09:00,18:00", "0, 0, refused 2", "0, 16",
+			cards, "Name,Date,In,Out\nAnna Berg,,,\nBen Ott,,,\n,<-9>,09:00,18:00\n,<-8>,09:00,18:00", "0, 0, unnamed?[4 5] 18", "repeat_names=1 => 0, 16",
 		},
 		"a person without rows": {
 			cards, "Name,Date,In,Out\nAnna Berg,,,\n,<-9>,09:00,18:00\nCleo Park,,,\nBen Ott,,,\n,<-8>,09:00,18:00", "8, 8", "",
@@ -145,9 +151,9 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		"a total of the week": {cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,14:00,18:00,4\n,Weekly Total,,,4", "4, 0", ""},
 		"totals beside listed punches": {
 			cards, "Name,Date,Time,Total Hours\nAnna Berg,<-9>,09:00 18:00,8\nAnna Berg,<-8>,14:00 18:00,2\nAnna Berg,<-7>,,8",
-			"12, 0, no_times[4] 8, other_total[3] 2", "",
+			"0, 0, no_times?[4] 8, other_total?[3] 2, dependent?[2] 0", "",
 		},
-		"a gross and a net total":   {cards, "Name,Date,In,Out,Duration,Hours Worked\nAnna Berg,<-9>,13:00,18:00,5:00,4:30", "5, 0, other_total[2] 0.5", ""},
+		"a gross and a net total":   {cards, "Name,Date,In,Out,Duration,Hours Worked\nAnna Berg,<-9>,13:00,18:00,5:00,4:30", "0, 0, other_total?[2] 0.5", "answer=other_total=total => 4.5, 0"},
 		"one total in two forms":    {cards, "Name,Date,In,Out,Duration,Decimal Hours\nAnna Berg,<-9>,13:00,17:24,4:24,4.38", "4.4, 0", ""},
 		"paid beside unpaid breaks": {cards, "Name,Date,In,Out,Break,\n,,,,Paid,Unpaid\nAnna Berg,<-9>,13:00,18:00,0:15,0:30", "4.5, 0", ""},
 		"overtime beside the hours": {
@@ -159,20 +165,20 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 			cards, "Name,Date,In,Out,Hours\nAnna Berg,<-9>,13:00,15:00,5\nBen Ott,<-9>,13:00,14:00,3\nAnna Berg,<-9>,16:00,19:00,5\nBen Ott,<-9>,16:00,18:00,3", "5, 3", "",
 		},
 		"ticks beside the breaks": {
-			cards, "Name,Date,In,Out,Break Start,Break End,Compensated\nAnna Berg,<-9>,13:00,18:00,15:00,15:30,Yes", "4.5, 0, break_pay[1] 0", "5, 0",
+			cards, "Name,Date,In,Out,Break Start,Break End,Compensated\nAnna Berg,<-9>,13:00,18:00,15:00,15:30,Yes", "0, 0, unexplained?[2] 4.5", "means=Compensated:Yes=paid => 5, 0",
 		},
 		"hours of single dates": {
-			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-9>,8\nBen Ott,leave,<-9>,<-9>,4", "8, 8, days[3] 0.5", "8, 4",
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-9>,8\nBen Ott,leave,<-9>,<-9>,4", "0, 0, unexplained?[2 3] 2", "map=total_hours=Tunnit => 8, 4",
 		},
 		"such hours with minutes": {
-			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16:00\nBen Ott,leave,<-9>,<-9>,4:00", "stopped: unused_column", "16, 4",
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16:00\nBen Ott,leave,<-9>,<-9>,4:00", "0, 0, unused_column?[2 3] 3", "map=total_hours=Tunnit => 16, 4",
 		},
-		"shorter days": {absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-5>,37.5\nBen Ott,leave,<-9>,<-8>,15", "40, 16", ""},
+		"shorter days": {absences + "map=total_hours%3DTunnit&", "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-5>,37.5\nBen Ott,leave,<-9>,<-8>,15", "40, 16", ""},
 		"names above their rows": {
 			cards, "Name,Date,In,Out,Hours\nAnna Berg,,,,8\n,<-9>,09:00,18:00,8\nBen Ott,,,,4\n,<-9>,14:00,18:00,4\nTotal,,,,12\n,<-8>,14:00,18:00,4", "8, 4, refused 1", "",
 		},
-		"merged names":                  {cards, "Name,Date,In,Out\nAnna Berg,<-9>,09:00,18:00\n,<-8>,09:00,18:00\nBen Ott,<-8>,09:00,18:00", "8, 8, refused 1", "16, 8"},
-		"an open shift below a day off": {cards, "Name,Date,In,Out\nAnna Berg,<-9>,,\n,<-8>,09:00,18:00", "0, 0, refused 1", ""},
+		"merged names":                  {cards, "Name,Date,In,Out\nAnna Berg,<-9>,09:00,18:00\n,<-8>,09:00,18:00\nBen Ott,<-8>,09:00,18:00", "8, 8, unnamed?[3] 9", "repeat_names=1 => 16, 8"},
+		"an open shift below a day off": {cards, "Name,Date,In,Out\nAnna Berg,<-9>,,\n,<-8>,09:00,18:00", "0, 0, unnamed?[3] 9", ""},
 		"punches in one cell": {
 			cards, "Name,Date,Time\nAnna Berg,<-9>,\"09:00:00,12:00:00,13:00:00,18:00:00\"\nAnna Berg,<-8>,\nBen Ott,<-9>,2:00 PM 6:00 PM\nBen Ott,<-8>,22:00 06:00",
 			"8, 4, refused 1", "",
@@ -181,12 +187,10 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		"times given twice": {
 			cards, "Name,Clock In Date/Time,Clock In Date,Clock In Time,Clock Out Date/Time,Clock Out Time\nAnna Berg,<-9> 09:00,<-9>,9:00 AM,<-9> 18:00,6:00 PM", "8, 0", "",
 		},
-		"days under any heading": {absences, "Name,Type,From,To,Päivät\nAnna Berg,leave,<-9>,<-8>,2\nBen Ott,leave,<-9>,<-7>,5", "16, 24, days[3] 2", ""},
+		"days under any heading": {absences, "Name,Type,From,To,Päivät\nAnna Berg,leave,<-9>,<-8>,2\nBen Ott,leave,<-9>,<-7>,5", "0, 0, unexplained?[2 3] 5", "map=days=Päivät => 16, 0, refused 1"},
 		"hours under any heading": {
-			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4\nBen Ott,leave,<-5>,<-5>,8", "16, 16, days[3] 0.5", "16, 12",
-		},
-		"a question about those": {
-			absences + "ask_values=1&", "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4", "stopped: unused_column", "16, 4",
+			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4\nBen Ott,leave,<-5>,<-5>,8",
+			"0, 0, unused_column?[2 3 4] 4", "map=total_hours=Tunnit => 16, 12",
 		},
 		"times in the dates of leave": {
 			absences, "Name,Type,From,To\nAnna Berg,leave,<-9> 09:00,<-8> 18:00\nBen Ott,leave,<-9> 14:00,<-9> 16:00\nBen Ott,leave,<-6> 23:00,<-4> 23:00", "16, 2, refused 1", "",
@@ -204,13 +208,17 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		if c.advised == "" {
 			continue
 		}
-		advice, _, _ := strings.Cut(first.advice(), ", or leave")
+		advice, want, _ := strings.Cut(c.advised, " => ")
 		options := ""
-		for _, m := range advisedOption.FindAllStringSubmatch(advice, -1) {
-			options += "&" + m[1] + "=" + url.QueryEscape(m[2]+m[3])
+		for option := range strings.SplitSeq(advice, "&") {
+			parameter, value, _ := strings.Cut(option, "=")
+			options += "&" + parameter + "=" + url.QueryEscape(value)
+			if offered, _, _ := strings.CutLast(option, "="); !strings.Contains(first.advice(), option) && (parameter != "means" || !strings.Contains(first.advice(), offered)) {
+				t.Errorf("%s: %s is not among the advice %s", name, option, first.advice())
+			}
 		}
-		if second := read(options); second.outline(column) != c.advised {
-			t.Errorf("%s: after the advice %q, got %s, want %s: %v", name, advice, second.outline(column), c.advised, second.advice())
+		if second := read(options); second.outline(column) != want {
+			t.Errorf("%s: after the advice %q, got %s, want %s: %v", name, advice, second.outline(column), want, second.advice())
 		}
 	}
 }
@@ -225,14 +233,17 @@ func TestTheCommandNamesEachCauseOnce(t *testing.T) {
 	file += "Ben Ott," + s.DateIn(-20) + ",09:00,18:00,1\n"
 	for _, flags := range []string{"--dry-run", ""} {
 		said := importText(s, file, flags)
-		wrong, deducted := strings.Index(said, "line 14: warning"), strings.Index(said, "applies to 6 rows, with 6 hours at stake")
-		if wrong < 0 || deducted < wrong || strings.Count(said, "warning: ") != 4 {
-			t.Errorf("the import with %q says\n%s\nwant Ben's row, and then three examples of six", flags, said)
+		for _, want := range []string{
+			"note other_pay: 6 rows, with 6 hours at stake", "doubt other_total: 1 row, with 8 hours at stake", "--answer 'other_total=total'", "1 held back",
+		} {
+			if strings.Count(said, want) != 1 {
+				t.Errorf("the import with %q says\n%s\nwant %q once", flags, said, want)
+			}
 		}
 	}
 }
 
-func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
+func TestFilesThatMoveInAskAboutWhatTheyCannotShow(t *testing.T) {
 	t.Parallel()
 	s := officeShop(t)
 	year := s.Now.Year()
@@ -242,15 +253,15 @@ func TestFilesThatMoveInWarnOfWhatTheyCannotShow(t *testing.T) {
 	monday := s.Now.AddDate(0, 0, 14+int(time.Monday-s.Now.Weekday()))
 	rota := fmt.Sprintf("Names,Monday,Tuesday\nOpening hours,09:00-20:00,closed\n,%s,%s\nAnna Berg,09:00-18:00,OFF", monday.Format("Jan2"), monday.AddDate(0, 0, 1).Format("Jan2"))
 	for _, c := range [][3]string{
-		{balances, "Name,Entitlement,Taken,Remaining\nAnna Berg,24,20,4", "0, 0, accrual[2] 0"},
+		{balances, "Name,Entitlement,Taken,Remaining\nAnna Berg,24,20,4", "0, 0, whole_year[2] 0"},
 		{balances, "Name,Accrued,Taken,Remaining\nAnna Berg,6,4,2", "0, 0"},
-		{balances, "Name,Carried over,Taken,Remaining\nAnna Berg,5,two,6", "0, 0, unreadable[2] 0"},
+		{balances, "Name,Carried over,Taken,Remaining\nAnna Berg,5,two,6", "0, 0, unreadable?[2] 0"},
 		{balances, "Leave Type,Employee,Accrued,Leave(s) Taken,Leave(s) Expired,Closing Balance\nleave,anna,6,2,1,3", "0, 0"},
 		{balances, "Leave Type,Employee,Opening Balance,Closing Balance\nleave,anna,0,3", "stopped: ambiguous_column"},
 		{"shifts/import?dry_run=1&date=" + monday.Format(time.DateOnly), rota, "0, 0"},
 		{"shifts/import?dry_run=1", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\nAnna Berg,2027-09-02,07:00,2027-09-03,01:00", "stopped: missing_column"},
-		{"shifts/import?dry_run=1&map=name%3DJäsen", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\n" + s.expand("Anna Berg,<20>,17:00,<21>,01:00", ""), "0, 0, lunch[2] 0"},
-		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins[2] 0"},
+		{"shifts/import?dry_run=1&map=name%3DJäsen", "Jäsen,Startdatum,Startzeit,Enddatum,Endzeit\n" + s.expand("Anna Berg,<20>,17:00,<21>,01:00", ""), "0, 0, lunch?[2] 8"},
+		{"roster/assignments?dry_run=1&rebuild=1", "employee,schedule,from\nanna,office," + s.DateIn(-90), "0, 0, schedule_begins?[2] 0"},
 	} {
 		line := "POST /v1/" + c[0]
 		got := decode[importReading](s, line, s.send(s.Token, line, []byte(c[1]), nil))

@@ -93,7 +93,7 @@ func (v *resolver) resolve(r *row) error {
 	if found == nil {
 		var err error
 		c.employee, err = v.employee(*r)
-		r.err = cmp.Or(r.err, err)
+		r.err = cmp.Or(v.ids.CheckErased(c.employee), r.err, err)
 	}
 	if r.err == nil && r.name != "" {
 		if err := v.people().CheckName(c.employee, r.name); err != nil {

@@ -181,7 +181,9 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 		err = people.CheckName(in.employee, t.name.In(row))
 	}
 	if err == nil && in.user == "" && t.found == nil && !t.isLog {
-		t.found = t.ids.Unknown(in.employee)
+		if err = t.ids.CheckErased(in.employee); err == nil {
+			t.found = t.ids.Unknown(in.employee)
+		}
 	}
 	return in, err
 }
