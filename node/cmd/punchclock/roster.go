@@ -131,7 +131,7 @@ func (c *rosterImport) read(ctx context.Context, out io.Writer, kind roster.Kind
 		defer bar.Finish() //nolint:errcheck // a bar that cannot be drawn is no error of the import
 		in.Progress = func(n int64) { _ = bar.Set64(n) }
 		result, err := in.File(ctx, kind, c.File, rosterfile.FileOptions{Options: options, Calendar: c.calendar})
-		if kind == roster.Employees && movein.HasBalances(result.Report) {
+		if kind == roster.Employees && movein.HasBalances(result.Report, err) {
 			fmt.Fprintln(os.Stderr, "the file seems to have balances of leave; import those with: punchclock balance import")
 		}
 		return result, err

@@ -111,7 +111,7 @@ func (d *decision) resolveImported(m *rota.Member, entry ImportedShift, rules *a
 	if !entry.NoBreak && rota.PaysUsualLunch(c.Shift, d.stored.settingsOn(c.Date)) {
 		o.Remark(table.NoLunch, "has no lunch, so none is deducted from it; to plan one, give its times in a column Break")
 	}
-	if rota.DropsLunch(day.Shift, c.Shift) {
+	if !entry.NoBreak && rota.DropsLunch(day.Shift, c.Shift) {
 		o.Remark(table.NoLunch, "loses its planned lunch, which is then paid unless it is punched; to keep one, give its times in a column Break")
 	}
 	if c.Shift != nil && !hasWork(c.Shift) && hasWork(day.Shift) {

@@ -317,15 +317,18 @@ func (c *Cause) describe(what, unit string) []string {
 }
 
 func (c *Cause) extent() string {
-	rows := strconv.Itoa(c.Rows) + " rows"
-	if c.Rows == 1 {
-		rows = "1 row"
+	count := func(n float64, unit string) string {
+		if n != 1 {
+			unit += "s"
+		}
+		return fmt.Sprintf("%.7g %s", n, unit)
 	}
+	rows := count(float64(c.Rows), "row")
 	switch {
 	case c.Hours > 0:
-		return fmt.Sprintf("%s, with %.6g hours at stake", rows, c.Hours)
+		return rows + ", with " + count(c.Hours, "hour") + " at stake"
 	case c.Days > 0:
-		return fmt.Sprintf("%s, with %.6g days at stake", rows, c.Days)
+		return rows + ", with " + count(c.Days, "day") + " at stake"
 	}
 	return rows
 }

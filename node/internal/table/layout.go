@@ -89,18 +89,8 @@ func (r *Reader) withRememberedColumns(schema Schema) map[string]string {
 	return all
 }
 
-// leaveOutRemembered leaves out the unknown columns that were left out of an earlier file. A column that the import recognises is read
-// again, because leaving it out once, as for PINs, has answered no doubt.
-func (r *Reader) leaveOutRemembered() {
-	h := r.header
-	for _, name := range r.opts.Ignore {
-		r.report.learn("ignore", printable(ignoreKey(name)), Ignore)
-	}
-	for key := range r.report.layout.remembered {
-		for i := range maxColumns {
-			if key[0] == "ignore" && !h.taken(i) && (key[1] == position(i) || (i < len(h.folded) && key[1] == h.folded[i])) {
-				h.ignored[position(i)] = true
-			}
-		}
-	}
+// wasLeftOut reports whether a column was left out of an earlier file, and so is left out again instead of being asked about. A column
+// that needs no question is read, because leaving it out once, as for PINs, has answered no doubt.
+func (r *Reader) wasLeftOut(index int) bool {
+	return r.report.layout.recall("ignore", printable(ignoreKey(r.header.name(index)))) != "" || r.report.layout.recall("ignore", position(index)) != ""
 }

@@ -114,7 +114,9 @@ func (l *Lengths) Choose(r *Reader, sample Sample) {
 	l.columns = slices.DeleteFunc(l.columns, isMoney)
 	agrees := func(w Witness) bool { return 2*sample.count(w, shortestNet, whole) > len(sample) }
 	if l.IsEmpty() {
-		l.columns = slices.DeleteFunc(r.Unused(), func(w Witness) bool { return !agrees(w) || mentions(w.Header, notPunched) || r.repeatsColumn(w.index) })
+		l.columns = slices.DeleteFunc(r.Unused(), func(w Witness) bool {
+			return !agrees(w) || mentions(w.Header, notPunched) || besideHours(w.Header) || r.repeatsColumn(w.index)
+		})
 	}
 	isGross := func(w Witness) bool { return sample.count(w, 2-whole, whole) == len(sample) }
 	for _, w := range l.columns {

@@ -56,7 +56,9 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	if err := r.header.checkIgnored(opts.Ignore); err != nil {
 		return nil, err
 	}
-	r.leaveOutRemembered()
+	for _, name := range opts.Ignore {
+		r.report.learn("ignore", printable(ignoreKey(name)), Ignore)
+	}
 	r.header.dropTimestamps(schema)
 	r.bindColumns(schema)
 	r.skipSecondLine()

@@ -225,6 +225,10 @@ func (r *Reader) ask(c *candidate) (speaks bool) {
 		q.Required = q.Required || matters
 		read.add(k, v.Meaning, matters)
 	}
+	if q.Required && c.bound == nil && c.given == nil && r.wasLeftOut(c.index) {
+		r.report.recalled("ignore", q.Header)
+		return false
+	}
 	read.doubt = Finding{Code: Unexplained, Column: q.Header, Message: q.advice(s.What), Choices: c.choices}
 	if c.choices == nil && c.bound == nil {
 		read.doubt.Choices = r.columnChoices(c.index, nil)
@@ -290,7 +294,8 @@ func (c *candidate) wordFor(value string) string {
 	case !slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.value != "" && isNo(k.value) }):
 		return "" // among nothing but ticks, an empty cell may well mean no
 	}
-	switch meaning := s.know(value); {
+	meaning := s.know(value)
+	switch {
 	case value == "" && yes == "" && c.leavesEmptyOpen():
 		return ""
 	case value == "":

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-var isPaidBreak = OneOf(list("paid break, paid breaks, paid break time, paid break minutes, paid break (min), bezahlte pause")...)
+var isPaidBreak = OneOf(list("paid break, break paid, paid breaks, paid break time, paid break minutes, paid break (min), bezahlte pause")...)
 
 // ShiftHours is what the times of a shift give.
 type ShiftHours struct {

@@ -84,7 +84,7 @@ func (r *Reader) isHarmless(c *candidate, lacks *Lacks) bool {
 		return weekdayNumbers[Fold(cell)] > 0 || (cell != "" && chineseWeekday.FindString(cell) == cell)
 	}
 	switch {
-	case len(c.sample) == 0, r.compared[c.index], len(c.remembered) > 0:
+	case len(c.sample) == 0, r.compared[c.index], len(c.remembered) > 0, r.wasLeftOut(c.index):
 		return true
 	case describes(c.header), identifies(c.header), addedLater(c.header), lacks.Harmless != nil && lacks.Harmless(c.header):
 		return true

@@ -105,13 +105,13 @@ func TestStoredCollisionsWarnAndCanBeRemoved(t *testing.T) {
 	}
 }
 
-func TestAnImportWarnsWhenABadgeHasTwoHolders(t *testing.T) {
+func TestAnImportAsksWhenABadgeHasTwoHolders(t *testing.T) {
 	t.Parallel()
 	s := newFarShop(t)
 	s.given("badges badge,employee 55,ben 56,ben")
-	for table, warns := range map[string]bool{"55,max,<0>,": true, "56,max,<0>, 56,ben,,<-1>": false} {
-		if got := s.try(s.Token, byCSV, change{table: "badges badge,employee,from,to " + table}); got.verdict != "ok" || got.warned != warns {
-			t.Errorf("%s: got %s, want a warning: %v", table, got.said, warns)
+	for table, want := range map[string]string{"55,max,<0>,": "line 1 invalid", "56,max,<0>, 56,ben,,<-1>": "ok"} {
+		if got := s.try(s.Token, byCSV, change{table: "badges badge,employee,from,to " + table}); got.verdict != want || strings.Contains(got.said, "badge_overlap") == (want == "ok") {
+			t.Errorf("%s: got %s, want %s", table, got.said, want)
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (s *Shop) outcomeOf(token, line string, body any, headerLines int) outcome 
 	return outcome{cmp.Or(strings.Join(refusals, ", "), "ok"), len(result.Warnings) > 0, string(got.body)}
 }
 
-var reportedLine = regexp.MustCompile(`(?m)^line (\d+):( warning)?`)
+var reportedLine = regexp.MustCompile(`(?m)^line (\d+):`)
 
 func (s *Shop) importByCommand(kind string, file []byte, flags []string) outcome {
 	s.T.Helper()
@@ -136,14 +136,13 @@ func (s *Shop) importByCommand(kind string, file []byte, flags []string) outcome
 	out, err := s.Command(args...).CombinedOutput()
 	var refusals []string
 	for _, found := range reportedLine.FindAllStringSubmatch(string(out), -1) {
-		if number, _ := strconv.Atoi(found[1]); found[2] == "" {
-			refusals = append(refusals, fmt.Sprint("line ", number-1))
-		}
+		number, _ := strconv.Atoi(found[1])
+		refusals = append(refusals, fmt.Sprint("line ", number-1))
 	}
 	if (err != nil) != (len(refusals) > 0) {
 		s.T.Fatalf("%v must fail exactly if it refuses a line: %v\n%s", args[:2], err, out)
 	}
-	return outcome{cmp.Or(strings.Join(refusals, ", "), "ok"), bytes.Contains(out, []byte(": warning")), string(out)}
+	return outcome{cmp.Or(strings.Join(refusals, ", "), "ok"), bytes.Contains(out, []byte("note ")), string(out)}
 }
 
 func (s *Shop) records(file []byte) (list []map[string]string) {

@@ -13,6 +13,7 @@ func TestNoImportGivesARowToAnIDBesideAnothersName(t *testing.T) {
 	s.Post("/v1/roster/employees", []object{
 		{"employee": "11", "name": "Kim Roth"}, {"employee": "12", "name": "Lea Sand"}, {"employee": "13", "name": "Kim"},
 	})
+	s.Post("/v1/roster/schedules", object{"schedule": "late", "effective_from": s.DateIn(3), "cycle_start": s.DateIn(3), "cycle": []any{nil}})
 	for route, rest := range map[string][2]string{
 		"roster/absences":       {"Type,Date", "sick," + s.DateIn(3)},
 		"roster/badges":         {"Card", "c7"},
@@ -53,7 +54,7 @@ func TestDoubtfulRowsCanStillBeUndone(t *testing.T) {
 func TestAnAbsenceThatMayNotBeInForceIsRefused(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ header, first, second, query, want string }{
-		{"Status", "Approved", "", "", "{1 0 0 [{status}] [] }"},
+		{"Status", "Approved", "", "", "{1 0 0 [{unexplained?}] [] }"},
 		{"Status", "Approved", "", "?means=Status:%3Dimport", "{2 0 0 [] [] }"},
 		{"Status", "Rejected", "", "", "{1 0 0 [] [] }"},
 		{"Date withdrawn", "", "2026-03-02", "", "{1 0 0 [{Date withdrawn}] [] }"},
@@ -74,7 +75,8 @@ func TestAFilesNamesForTypesOfLeaveAreMatched(t *testing.T) {
 	for i, kind := range []string{"UNPAID LEAVE", "Vacation", "vacation", "Holiday"} {
 		file += "anna," + kind + "," + s.NextMarch(i+1) + "\n"
 	}
-	s.wantImport(s.Token, "roster/absences", []byte(file), "{4 0 0 [] [{kind} {kind}] }")
+	s.wantImport(s.Token, "roster/absences?dry_run=1", []byte(file), "{3 0 0 [{unexplained?}] [{kind}] }")
+	s.wantImport(s.Token, "roster/absences?means=kind:Holiday%3Dnew_type", []byte(file), "{4 0 0 [] [{kind} {kind}] }")
 	const want = "[{unpaid} {leave} {vacation} {Holiday}]"
 	if got := fmt.Sprint(Stored[struct{ Kind string }](s, "absences")); got != want {
 		t.Errorf("the kinds are %s, want %s", got, want)
@@ -114,7 +116,7 @@ func TestAnImportedRotaKeepsTheStartWindowOfTheSameTimes(t *testing.T) {
 	}
 }
 
-func TestAnImportSaysWhyABalanceWillDifferFromTheFile(t *testing.T) {
+func TestAnImportAsksIfABalanceWouldDifferFromTheFile(t *testing.T) {
 	t.Parallel()
 	s := newShop(t)
 	year := s.Now.Year() - 1
@@ -126,10 +128,10 @@ func TestAnImportSaysWhyABalanceWillDifferFromTheFile(t *testing.T) {
 		{"kind": "study", "from_year": year + 1, "days": 5, "carry_over": object{}},
 	}}, 204)
 	for row, want := range map[string]string{
-		"kim,leave,20": "", "kim,leave,10": "{allowance}", "lea,leave,20": "{last_day}", "kim,study,5": "{carry_over}",
+		"kim,leave,20": "1 0 0 []", "kim,leave,10": "0 0 0 [{allowance?}]", "lea,leave,20": "0 0 0 [{last_day?}]", "kim,study,5": "0 0 0 [{carry_over?}]",
 	} {
 		route := fmt.Sprintf("leave-balances/import?dry_run=1&date=%d-02-01", year)
-		s.wantImport(s.Token, route, []byte("Employee,Type,Allowance,Balance\n"+row+",4"), "{1 0 0 [] ["+want+"] }")
+		s.wantImport(s.Token, route, []byte("Employee,Type,Allowance,Balance\n"+row+",4"), "{"+want+" [] }")
 	}
 }
 

@@ -162,10 +162,13 @@ func TestABalanceComesOutAsTheFileSaysInEitherOrder(t *testing.T) {
 	s.wantImport(s.Token, "shifts/import", []byte("Name,"+day+"\nanna,9-17\nben,9-17\ncem,9-17"), "{0 3 0 [] [] published}")
 	s.wantImport(s.Token, "roster/absences", leave("anna"), "{1 0 0 [] [] }")
 	s.wantImport(s.Token, "leave-balances/import", balance("anna", "1", "14"), "{1 0 0 [] [] }")
-	s.wantImport(s.Token, "leave-balances/import", balance("ben", "1", "14"), "{1 0 0 [] [{later_leave}] }")
-	s.wantImport(s.Token, "roster/absences", leave("ben"), "{1 0 0 [] [{opening}] }")
 	s.wantImport(s.Token, "roster/absences", leave("cem"), "{1 0 0 [] [] }")
-	s.wantImport(s.Token, "leave-balances/import", balance("cem", "0", "15"), "{1 0 0 [] [{later_leave}] }")
+	s.wantImport(s.Token, "leave-balances/import", balance("ben", "1", "14"), "{0 0 0 [{later_leave?}] [] }")
+	s.wantImport(s.Token, "leave-balances/import", balance("cem", "0", "15"), "{0 0 0 [{later_leave?}] [] }")
+	s.wantImport(s.Token, "leave-balances/import?answer=later_leave%3Dkeep", balance("ben", "1", "14"), "{1 0 0 [] [] }")
+	s.wantImport(s.Token, "leave-balances/import", balance("cem", "0", "15"), "{1 0 0 [] [] }")
+	s.wantImport(s.Token, "roster/absences", leave("ben"), "{0 0 0 [{opening?}] [] }")
+	s.wantImport(s.Token, "roster/absences?answer=opening%3Dkeep", leave("ben"), "{1 0 0 [] [] }")
 	for _, employee := range []string{"anna", "ben", "cem"} {
 		got := Call[struct{ Balances []struct{ Remaining float64 } }](s, s.Token, "GET /v1/employees/"+employee+"/leave-balances?date="+day, nil, 200)
 		if got.Balances[0].Remaining != 14 {

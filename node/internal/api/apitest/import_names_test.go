@@ -33,7 +33,9 @@ func TestImportsFindPeopleAndKindsByName(t *testing.T) {
 		send("absences", strings.Join(lines, "\n"), want)
 	}
 	absent("", "Annual leave", "Urlaub", "Baja medica", "إجازة مرضية")
-	absent(`"Jury" is not among`, "Jury", "Jury")
+	absent("unexplained", "Jury")
+	Call[object](s, s.Token, "POST /v1/roster/absences?means=Type:Jury%3Dnew_type", []byte("Name;Type;Date\nAnna Weiss;Jury;"+s.NextMarch(day)), 200)
+	absent("", "Jury")
 	absent("", "Jury")
 	Call[object](s, s.Token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "vacation"}, {"kind": "jury"}}}, 204)
 	absent("", "Urlaub", "JURY", "Jury")
@@ -53,7 +55,7 @@ func TestImportsIgnoreTheKindOfSpaceInALeaveType(t *testing.T) {
 	for i, kind := range []string{"Study Leave", "Study\u00a0Leave", "study  leave", "Jury\u00a0duty"} {
 		file += "anna," + kind + "," + s.NextMarch(i+1) + "\n"
 	}
-	Call[object](s, s.Token, "POST /v1/roster/absences", []byte(file), 200)
+	Call[object](s, s.Token, "POST /v1/roster/absences?means=kind:*%3Dnew_type", []byte(file), 200)
 	const want = "[{study leave} {study leave} {study leave} {Jury duty}]"
 	if got := fmt.Sprint(Stored[struct{ Kind string }](s, "absences")); got != want {
 		t.Errorf("the kinds are %q, want %q", got, want)

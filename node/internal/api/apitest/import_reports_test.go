@@ -123,7 +123,7 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		"a group of planned times": {cards, "Name,Date,Scheduled,,Actual,\n,,In,Out,In,Out\nAnna Berg,<-9>,13:00,18:00,14:00,17:00", "3, 0", ""},
 		"a group of unknown breaks": {
 			cards, "Name,Date,In,Out,Meal,\n,,,,Leaves,Returns\nAnna Berg,<-9>,13:00,18:00,15:00,15:30",
-			"0, 0, unused_column?[2] 5, unused_column?[2] 5", "map=break_start=Meal Leaves&map=break_end=Meal Returns => 4.5, 0",
+			"0, 0, unused_column?[3] 5, unused_column?[3] 5", "map=break_start=Meal Leaves&map=break_end=Meal Returns => 4.5, 0",
 		},
 		"a later pair of times": {
 			cards, "Name,Date,In,Out,Extra From,Extra To\nAnna Berg,<-9>,13:00,18:00,19:00,21:00",
@@ -190,7 +190,7 @@ func TestReportsAreReadAsTheyAreMeantAndTheirAdviceWorks(t *testing.T) {
 		"days under any heading": {absences, "Name,Type,From,To,Päivät\nAnna Berg,leave,<-9>,<-8>,2\nBen Ott,leave,<-9>,<-7>,5", "0, 0, unexplained?[2 3] 5", "map=days=Päivät => 16, 0, refused 1"},
 		"hours under any heading": {
 			absences, "Name,Type,From,To,Tunnit\nAnna Berg,leave,<-9>,<-8>,16\nBen Ott,leave,<-9>,<-9>,4\nBen Ott,leave,<-5>,<-5>,8",
-			"0, 0, unused_column?[2 3 4] 4", "map=total_hours=Tunnit => 16, 12",
+			"0, 0, unexplained?[2 3 4] 4", "map=total_hours=Tunnit => 16, 12",
 		},
 		"times in the dates of leave": {
 			absences, "Name,Type,From,To\nAnna Berg,leave,<-9> 09:00,<-8> 18:00\nBen Ott,leave,<-9> 14:00,<-9> 16:00\nBen Ott,leave,<-6> 23:00,<-4> 23:00", "16, 2, refused 1", "",

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -14,11 +15,22 @@ func (s *Shop) wantImport(token, route string, file []byte, want string) {
 	s.T.Helper()
 	got := Call[struct {
 		Created, Changed, Unchanged int
-		Refused, Warnings           []struct{ Field string }
-		SavedAs                     string `json:"saved_as"`
+		Refused                     []struct {
+			Field string
+			Fault table.Error
+		}
+		Warnings []struct{ Field string }
+		SavedAs  string `json:"saved_as"`
 	}](s, token, "POST /v1/"+route, file, 200)
-	if fmt.Sprint(got) != want {
-		s.T.Errorf("%s with %.200q: got %v, want %s", route, file, got, want)
+	var refused []struct{ cause string } // the field, or else the doubt
+	for _, line := range got.Refused {
+		if line.Fault.Held {
+			line.Field = string(line.Fault.Code) + "?"
+		}
+		refused = append(refused, struct{ cause string }{line.Field})
+	}
+	if said := fmt.Sprintf("{%d %d %d %v %v %s}", got.Created, got.Changed, got.Unchanged, refused, got.Warnings, got.SavedAs); said != want {
+		s.T.Errorf("%s with %.200q: got %s, want %s", route, file, said, want)
 	}
 }
 
@@ -28,7 +40,7 @@ func TestARotaIsImported(t *testing.T) {
 	s := newShop(t, "anna", "ben")
 	lines := []string{"Name," + s.DateIn(1) + "," + s.DateIn(2), "anna,E,OFF", "ben,,03:00-04:00"}
 	file := []byte(strings.Join(lines, "\n"))
-	Call[object](s, s.Token, "POST /v1/shifts/import?ask=1", file, 400)
+	s.wantImport(s.Token, "shifts/import?dry_run=1", file, "{0 2 0 [{unexplained?}] [{shift}] published}")
 	Call[object](s, s.TeamManager("ben", "bar"), "POST /v1/shifts/import", file, 403)
 	for _, flags := range []string{"&dry_run=1", ""} {
 		s.wantShift("anna", 1, "01:00")
@@ -40,7 +52,7 @@ func TestARotaIsImported(t *testing.T) {
 
 	s.WorkedHours("ben", 2, 1)
 	past := []byte("Name," + s.DateIn(-2) + "\nanna,03:00-04:00\nben,03:00-04:00")
-	s.wantImport(s.Token, "shifts/import", past, "{0 0 0 [{date} {date}] [] published}")
+	s.wantImport(s.Token, "shifts/import", past, "{0 0 0 [{date} {date}] [] }")
 	s.wantImport(s.TokenOf("manager", "ben"), "shifts/import?rebuild=1", past, "{0 1 0 [{self_approval}] [] published}")
 
 	s.given(`PUT /v1/shifts/options {"drafts":true}`)

@@ -41,9 +41,11 @@ func TestAnImportedShiftKeepsItsLunch(t *testing.T) {
 	for _, cells := range []string{"09:00,18:00,", "09:00,18:00,12:00-13:00", "09:00,18:00,60 min"} {
 		s.wantImport(s.Token, "shifts/import", row(cells), "{0 0 1 [] [] published}")
 	}
-	for _, cells := range []string{"09:00,17:00,", "09:00,18:00,0", "09:00,18:00,30 min"} {
-		s.wantImport(s.Token, "shifts/import?dry_run=1", row(cells), "{0 1 0 [] [{lunch}] published}")
+	for _, cells := range []string{"09:00,17:00,", "09:00,18:00,30 min"} {
+		s.wantImport(s.Token, "shifts/import", row(cells), "{0 0 0 [{lunch?}] [] }")
+		s.wantImport(s.Token, "shifts/import?dry_run=1&answer=lunch%3Dkeep", row(cells), "{0 1 0 [] [] published}")
 	}
+	s.wantImport(s.Token, "shifts/import", row("09:00,18:00,0"), "{0 1 0 [] [] published}")
 }
 
 func TestARestDayIsPairedWithADayOff(t *testing.T) {

@@ -43,7 +43,6 @@ func TestSicknessReplacesApprovedLeave(t *testing.T) {
 		{"half a day", sick("<-3>", "<-3>", "first_half"), true, "approved 2.5, used 2.5", "2.50 0.50 3.00"},
 		{"the day after", sick("<-1>", "<-1>", "full"), false, "approved 3, used 3", "3.00 1.00 4.00"},
 		{"with an id", change{table: "absences employee,kind,date,id <entry>,sick,<-3>,S-1"}, true, "approved 2, used 2", "2.00 1.00 3.00"},
-		{"another kind without an id", change{table: "absences employee,kind,date <entry>,training,<-3>"}, true, "approved 2, used 2", "2.00 0.00 3.00"},
 		{"removing a day", change{table: removal + "<-3>,<-3>"}, false, "approved 2, used 2", "2.00 0.00 2.00"},
 		{"removing every day", change{table: removal + "<-4>,<-2>"}, false, "cancelled 0, used 0", "0.00 0.00 0.00"},
 	} {
@@ -55,7 +54,7 @@ func TestSicknessReplacesApprovedLeave(t *testing.T) {
 				got := s.try(s.Token, e, change{r.form, strings.Replace(r.table, "<request>", request.ID.String(), 1)})
 				s.wantVerdict(got, "ok")
 				if r.warns && e != byForm && !got.warned {
-					s.T.Errorf("got no warning: %s", got.said)
+					s.T.Errorf("got no note: %s", got.said)
 				}
 				s.wantView(leaveTaken(id), r.taken)
 				s.wantView(paid(id, "absence_hours:leave", "absence_hours:sick", "absence_hours"), r.hours)

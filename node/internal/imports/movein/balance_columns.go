@@ -2,6 +2,7 @@ package movein
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -243,9 +244,13 @@ func (l *balanceLayout) value(line table.Line, kind, column string) string {
 	return text
 }
 
-// HasBalances reports whether another import's report shows an unused column that Import.Balances would read.
-func HasBalances(report *table.Report) bool {
-	return report != nil && slices.ContainsFunc(report.Ignored, func(header string) bool {
-		return leaveKinds{"leave"}.measure(header).column == "balance"
-	})
+// HasBalances reports whether another import's report or error shows an unused column that Import.Balances would read.
+func HasBalances(report *table.Report, err error) bool {
+	var unused []string
+	if report != nil {
+		unused = report.Ignored
+	} else if stop, ok := errors.AsType[*table.Error](err); ok {
+		unused = stop.Candidates
+	}
+	return slices.ContainsFunc(unused, func(header string) bool { return leaveKinds{"leave"}.measure(header).column == "balance" })
 }

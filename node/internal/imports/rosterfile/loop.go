@@ -39,7 +39,7 @@ type Item[T any] struct {
 	// Hours or Days are what a doubt puts at stake, unless the doubt knows better.
 	Hours, Days float64
 
-	checked []table.Finding // from Job.Check; they do not apply if the item changes nothing
+	checked []table.Finding // from Job.Check; they do not apply if the item changes nothing or is refused
 }
 
 // Job describes one kind of import to Run.
@@ -274,7 +274,7 @@ func (l *loop[T]) account(item *Item[T], o roster.Outcome, plan *change.Plan) {
 // from a form, so what its decision remarks on is only noted.
 func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 	all := slices.Clone(item.Findings)
-	if o.State != roster.Unchanged || o.Err != nil {
+	if o.State != roster.Unchanged && o.Err == nil {
 		all = append(all, item.checked...)
 	}
 	for _, f := range o.Findings {

@@ -1,0 +1,333 @@
+package apitest
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/punchclock/punchclock/node/lab/longtest"
+)
+
+// imported is what an import has answered.
+type imported struct {
+	Refused []struct {
+		Detail string
+		Fault  struct{ Held bool }
+	}
+	Doubts []struct {
+		Code, Column, Answer string
+		Lines                []int
+	}
+	File    struct{ Learned []object }
+	Digest  string
+	Parts   []object
+	Punches []struct{ Punch object }
+}
+
+// open lists the open doubts with their lines, and the refusals.
+func (r *imported) open() (list []string) {
+	for _, doubt := range r.Doubts {
+		if doubt.Answer == "" {
+			list = append(list, fmt.Sprint(doubt.Code, doubt.Lines))
+		}
+	}
+	for _, line := range r.Refused {
+		if !line.Fault.Held {
+			list = append(list, line.Detail)
+		}
+	}
+	return list
+}
+
+// importFile imports a file as the pages do. An option is a parameter with its value, as in "answer=unit=days".
+func (s *Shop) importFile(route, file string, options ...string) imported {
+	s.T.Helper()
+	query := url.Values{}
+	for _, option := range options {
+		parameter, value, _ := strings.Cut(option, "=")
+		query.Add(parameter, s.expand(value, ""))
+	}
+	send := func() imported {
+		return Call[imported](s, s.Token, "POST /v1/"+route+"?"+query.Encode(), []byte(s.expand(file, "")), 200)
+	}
+	got := send()
+	if route != timecards {
+		return got
+	}
+	query.Set("confirm", got.Digest)
+	send()
+	if got.File.Learned != nil {
+		Call[any](s, s.Token, "POST /v1/import-answers", object{"answers": got.File.Learned}, 204)
+	}
+	if got.Parts != nil {
+		Call[any](s, s.Token, "POST /v1/imports/parts", object{"parts": got.Parts}, 200)
+	}
+	var batch []object
+	for _, each := range got.Punches {
+		batch = append(batch, each.Punch)
+	}
+	if batch != nil {
+		Call[any](s, s.Token, "POST /v1/punches/batch", object{"punches": batch}, 200)
+	}
+	return got
+}
+
+const (
+	timecards    = "punch-files"
+	timeOffFile  = "roster/absences"
+	balancesFile = "leave-balances/import"
+	ratesFile    = "wages/import"
+)
+
+func ratesOf(employee string) view {
+	return func(s *Shop) string {
+		type page struct {
+			People []struct {
+				Rates []struct{ From, Job, Hourly, Salary, Per string }
+			} `json:"employees"`
+		}
+		var all []string
+		for _, r := range Call[page](s, s.Token, "GET /v1/wages?employee="+employee, nil, 200).People[0].Rates {
+			all = append(all, strings.Join(strings.Fields(fmt.Sprintln(r.From, r.Job, r.Hourly, r.Salary, r.Per)), " "))
+		}
+		return strings.Join(all, ", ")
+	}
+}
+
+func leaveLeft(employee, date string) view {
+	return shown("/v1/employees/"+employee+"/leave-balances?fresh=1&date="+date, "balances.0.remaining")
+}
+
+// doubtShop has Anna and 00123, who work from 08:00 to 16:00 on every day, and no pay rules.
+func doubtShop(t *testing.T) *Shop {
+	t.Helper()
+	s := newShop(t)
+	s.given(`POST /v1/roster/schedules?rebuild=1 {"schedule":"daily","effective_from":"<-60>","cycle_start":"<-60>","cycle":[{"start":"08:00","end":"16:00"}]}`,
+		`POST /v1/roster/employees [{"employee":"anna","name":"Anna Berg"},{"employee":"00123","name":"Ben Ott"}]`,
+		"assignments employee,schedule,from anna,daily,<-60> 00123,daily,<-60>")
+	return s
+}
+
+// importStep is an import, with its open doubts and what is stored after it.
+type importStep struct {
+	file    string // empty for that of the step before
+	options string // separated by "&"
+	open    string
+	stored  string
+}
+
+func (s *Shop) followImports(route string, see view, steps []importStep) {
+	s.T.Helper()
+	file := ""
+	for i, step := range steps {
+		if step.file != "" {
+			file = step.file
+		}
+		got := s.importFile(route, file, strings.FieldsFunc(step.options, func(r rune) bool { return r == '&' })...)
+		if open := strings.Join(got.open(), " "); open != step.open {
+			s.T.Errorf("step %d leaves %q open, want %q", i+1, open, step.open)
+		}
+		s.wantView(see, step.stored)
+	}
+}
+
+func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
+	longtest.Keep(t, "each of these files would otherwise pay wrong hours")
+	t.Parallel()
+	const card = "Employee ID,Date,In,Out"
+	for name, steps := range map[string][]importStep{
+		"a shift that has moved": {
+			{card + "\nanna,<-3>,06:00,14:00", "", "", "8.00"},
+			{card + "\nanna,<-3>,14:30,21:30\nanna,<-2>,08:00,09:00", "", "earlier_shift[2]", "9.00"},
+			{"", "mode=replace", "", "8.00"},
+		},
+		"a second shift, about which nothing is remembered": {
+			{card + "\nanna,<-3>,06:00,10:00\nanna,<-2>,06:00,10:00", "", "", "8.00"},
+			{card + "\nanna,<-3>,14:00,15:00", "answer=earlier_shift=add", "", "9.00"},
+			{card + "\nanna,<-2>,14:00,15:00", "", "earlier_shift[2]", "9.00"},
+		},
+		"a replacement that is in doubt voids nothing": {
+			{card + "\nanna,<-3>,06:00,10:00\nanna,<-3>,12:00,16:00", "", "", "8.00"},
+			{card + ",Pay Code\nanna,<-3>,06:00,09:00,Regular\nanna,<-3>,12:00,16:00,X7", "mode=replace", "unexplained[3] dependent[2]", "8.00"},
+			{card + "\nanna,<-3>,06:00,09:00\nanna,<-3>,12:00,4 o'clock", "mode=replace", `dependent[2] out: "` + "4 o'clock" + `" must be a date and a time of day, such as 2026-11-28 08:51`, "8.00"},
+		},
+		"24 hours":                {{"Employee ID,In,Out,Total\nanna,<-4> 07:00,<-3> 07:00,24", "", "too_long[2]", "0.00"}},
+		"400 days":                {{card + "\nanna,<-400>,08:00,16:00", "", "too_old[2]", "0.00"}},
+		"a tick for a paid break": {{card + ",Break,Break Paid\nanna,<-3>,08:00,16:00,30,Yes", "", "", "8.00"}},
+		"a shorter total, and next month's": {
+			{card + ",Total paid hours\nanna,<-3>,08:00,17:00,8", "", "other_total[2]", "0.00"},
+			{"", "answer=other_total=total", "", "8.00"},
+			{"", "", "", "8.00"},
+			{card + ",Total paid hours\nanna,<-2>,08:00,17:00,8.5\nanna,<-1>,08:00,12:00,5", "", "longer_total[3]", "16.50"},
+		},
+		"hours without times": {{card + ",Hours\nanna,<-3>,,,8\nanna,<-2>,,,8", "", "no_times[2 3]", "0.00"}},
+		"shifts that may be nobody's": {
+			{"Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-3>,08:00,16:00,\n,<-2>,08:00,16:00,Not assigned\n,<-1>,08:00,16:00,Open", "", "unnamed[3 4 5]", "0.00"},
+		},
+		"pay codes": {
+			{card + ",Code\nanna,<-3>,08:00,16:00,WRK\nanna,<-2>,08:00,16:00,VAC\nanna,<-1>,08:00,16:00,UNP", "", "unexplained[2 3 4]", "0.00"},
+			{"", "means=Code:WRK=work&means=Code:*=skip", "", "8.00"},
+		},
+		"a length under Paid break": {
+			{card + ",Break start time,Break end time,Unpaid break,Paid break,Total paid hours\nanna,<-3>,08:00,13:00,10:00,10:15,0.00,0.25,5.00", "", "", "5.00"},
+		},
+		"breaks with names": {
+			{card + ",Payable Hours,Break Name,Break Start,Break End\nanna,<-3>,09:00,17:00,7.50,Unpaid Break,12:00,12:30\n,,,,,Paid Break,15:00,15:15", "", "", "7.50"},
+		},
+		"a second meal": {
+			{card + ",Break start,Break end,Break length,Break type,Total paid hours,Unpaid breaks\nanna,<-3>,06:00,19:00,11:00,11:30,30 min,30 min - Unpaid,12.00,1.00", "", "", "12.00"},
+		},
+		"an invalid tap":    {{"工号,打卡时间,是否有效\nanna,<-3> 09:00:00,是\nanna,<-3> 18:00:00,否\nanna,<-3> 19:30:00,是", "", "", "10.50"}},
+		"a tap in doubt":    {{"Employee ID,Time,Tila\nanna,<-3> 09:00,OK\nanna,<-3> 18:00,Hylätty\nanna,<-3> 19:30,OK", "", "unexplained[3] dependent[2 4]", "0.00"}},
+		"an id in capitals": {{"Employee ID,Name,Date,In,Out\nANNA,Anna Berg,<-3>,08:00,16:00", "", "", "8.00"}},
+		"an unknown id":     {{card + "\nanna,<-3>,08:00,16:00\nanna.b,<-2>,08:00,16:00", "", "unknown_employee[3]", "8.00"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := doubtShop(t)
+			for i := range steps {
+				steps[i].open = strings.Replace(steps[i].open, `out: "`, `out: "`+s.DateIn(-3)+" ", 1)
+			}
+			s.followImports(timecards, paid("anna", "worked_hours"), steps)
+		})
+	}
+}
+
+func TestAnIDWithoutItsZerosIsNoBadge(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.given("badges badge,employee 0123,anna")
+	s.followImports(timecards, paid("00123", "worked_hours"), []importStep{
+		{"Employee ID,Date,In,Out\n123,<-3>,08:00,16:00\n0123,<-2>,08:00,12:00", "", "", "8.00"},
+	})
+	s.wantView(paid("anna", "worked_hours"), "4.00")
+	s.followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.0.name", "entries.2.name"), []importStep{
+		{"Employee ID,Name\n123,Ben Otto", "", "lookalike[2]", "Ben Ott none"},
+		{"", "answer=lookalike=same", "", "Ben Otto none"},
+	})
+}
+
+func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
+	t.Parallel()
+	for name, steps := range map[string][]importStep{
+		"unknown types": {
+			{"employee,date,kind\nanna,<-3>,No show\nanna,<-2>,Strike\nanna,<-1>,AL", "", "unexplained[2 3 4]", "0.00"},
+			{"", "means=kind:AL=as:leave&means=kind:*=skip", "", "8.00"},
+		},
+		"fewer days than dates": {{"employee,kind,from,to,Days\nanna,leave,<-5>,<-1>,3", "", "days[2]", "0.00"}},
+		"an id in capitals":     {{"employee,kind,from,to\nAnna,leave,<-5>,<-1>", "", "", "40.00"}},
+		"more hours than are planned": {
+			{"employee,kind,date,hours\nanna,leave,<-2>,9\nanna,leave,<-1>,6", "", "cut_hours[2]", "6.00"},
+		},
+		"a week that meets other time off": {
+			{"employee,kind,date\nanna,sick,<-2>", "", "", "8.00"},
+			{"employee,kind,from,to\nanna,leave,<-5>,<-1>", "", "replaces_leave[2]", "8.00"},
+			{"", "answer=replaces_leave=keep", "", "40.00"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) { doubtShop(t).followImports(timeOffFile, paid("anna", "absence_hours"), steps) })
+	}
+}
+
+func TestABalanceIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		rule  string
+		steps []importStep
+	}{
+		"the whole year's leave": {`"days":24,"accrual":"monthly"`, []importStep{{"Name,Entitlement,Taken,Remaining\nAnna Berg,24,4,20", "", "", "20"}}},
+		"perhaps the whole year's": {`"days":24,"accrual":"monthly"`, []importStep{
+			{"Name,Remaining\nAnna Berg,3\nBen Ott,20", "", "accrual[2 3]", "24"},
+			{"", "answer=accrual=included", "", "3"},
+		}},
+		"no unit": {`"days":30`, []importStep{{"Name,Balance\nAnna Berg,16\nBen Ott,120", "", "unit[2 3]", "30"}}},
+		"carried leave in the entitlement": {`"days":30,"carry_over":{}`, []importStep{
+			{"Name,Entitlement,Carried,Taken,Balance\nAnna Berg,35,5,2,33", "", "", "33"},
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := doubtShop(t)
+			year := s.Now.Year()
+			s.given(fmt.Sprintf(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave"}],"rules":[{"kind":"leave","from_year":%d,%s}]}`, year, c.rule))
+			for i := range c.steps {
+				c.steps[i].options += fmt.Sprintf("&date=%d-04-01", year)
+			}
+			s.followImports(balancesFile, leaveLeft("anna", fmt.Sprint(year, "-12-31")), c.steps)
+		})
+	}
+}
+
+func TestBankedHoursAreImported(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.given(`PUT /v1/company {"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":1.5}],` + banksHourForHour + `}}`)
+	s.followImports(balancesFile, shown("/v1/employees/anna/banked-overtime?fresh=1", "balance_seconds"), []importStep{
+		{"工号,假期类型,余额,单位\nanna,调休,16,小时", "date=<0>", "bank_rate[2]", "0"},
+		{"", "date=<0>&answer=bank_rate=2", "", "57600"},
+		{"", "date=<0>", "", "57600"},
+		{"", "date=<-1>", "bank_adds[2]", "57600"},
+	})
+}
+
+func TestARateIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
+	t.Parallel()
+	for name, steps := range map[string][]importStep{
+		"a day": {{"Name,Pay rate,Paid per\nAnna Berg,120.00,Day\nBen Ott,15.00,Hour", "", "unexplained[2]", ""}},
+		"a start": {
+			{"Employee ID,Rate Type,Start Date,Rate\nanna,Hourly,<50>,22.00", "", "unused_column[2]", ""},
+			{"", "map=from=Start Date", "", "<50> 22.00"},
+			{"Employee ID,Rate Type,Start Date,Rate\nanna,Hourly,<60>,23.00", "", "", "<50> 22.00, <60> 23.00"},
+		},
+		"an end": {
+			{"Employee ID,Hourly Rate,Effective From,Effective To\nanna,22.00,<-50>,<-21>\nanna,23.00,<-20>,<-11>", "", "", "<-50> 22.00, <-20> 23.00, <-10>"},
+			{"", "", "", "<-50> 22.00, <-20> 23.00, <-10>"},
+		},
+		"a rejected rise": {{"Name,Hourly Rate,Effective Date,Status\nAnna Berg,20.00,<-50>,Approved\nAnna Berg,25.00,<-9>,Rejected", "", "", "<-50> 20.00"}},
+		"a type of pay":   {{"Name,Pay Type,Annual Salary,Hourly Rate\nAnna Berg,Hourly Non-Exempt,31200.00,15.00", "", "", "15.00"}},
+		"an unknown salary": {
+			{"Name,Basic Salary,Hourly Rate\nAnna Berg,3600.00,0.00", "", "unused_column[2]", ""},
+			{"", "map=monthly_salary=Basic Salary", "", "3600.00 month"},
+		},
+		"a period": {
+			{"Name;Gehalt;Zeitraum\nAnna Berg;52000;jährlich", "", "unexplained[2]", ""},
+			{"", "means=Zeitraum:jährlich=per_year", "", "52000.00 year"},
+		},
+		"a rise without the job title": {
+			{"Name,Position,Hourly Rate\nAnna Berg,Server,15.00", "", "", "15.00"},
+			{"Name,Hourly Rate,Effective Date\nAnna Berg,17.00,<-9>", "", "", "15.00, <-9> 17.00"},
+		},
+		"a rise beside the job's rate": {
+			{"Name,Position,Hourly Rate\nAnna Berg,Server,15.00\nAnna Berg,,14.00", "", "", "14.00, server 15.00"},
+			{"Name,Hourly Rate,Effective Date\nAnna Berg,17.00,<-9>", "", "job_rate[2]", "14.00, server 15.00"},
+			{"", "answer=job_rate=job", "", "14.00, server 15.00, <-9> 17.00, <-9> server 17.00"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := doubtShop(t)
+			s.given(`PUT /v1/company {"workplace":{"jobs":[{"job":"server","name":"Server"}]}}`, `POST /v1/roster/employees {"employee":"anna","jobs":"Server"}`)
+			s.followImports(ratesFile, ratesOf("anna"), steps)
+		})
+	}
+}
+
+func TestHeldRowsWaitOnTheChecklistUntilTheyAreImported(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	const leave = "employee,date,kind\nanna,<0>,AL"
+	card := s.expand("Employee ID,Date,In,Out,Code\n00123,<-45>,08:00,16:00,WRK", "")
+	s.importFile(timeOffFile, leave, "dry_run=1")
+	s.wantHeld(0, "0 rows, 0 hours")
+	s.importFile(timeOffFile, leave)
+	s.wantHeld(0, "1 rows, 0 hours, absences/anna/Anna Berg")
+	s.importFile(timeOffFile, leave, "means=kind:AL=skip")
+	s.wantHeld(0, "0 rows, 0 hours")
+
+	if said := importText(s, card, ""); !strings.Contains(said, "1 held back") || !strings.HasSuffix(said, "exit status 1") {
+		t.Errorf("the command says %s, want it to fail for the held row", said)
+	}
+	s.wantHeld(-45, "1 rows, 8 hours, punches/00123/Ben Ott")
+	importText(s, card, "--means Code:WRK=work")
+	s.wantHeld(-45, "0 rows, 0 hours")
+	s.importFile(timecards, strings.Replace(card, "WRK", "WK2", 1))
+	s.wantHeld(-45, "1 rows, 8 hours, punches/00123/Ben Ott")
+}
