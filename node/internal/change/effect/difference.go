@@ -9,6 +9,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 	"github.com/punchclock/punchclock/node/internal/payable"
+	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
 // waitingHours stands beside the export's columns for the time that waits for approval, which no column has.
@@ -59,7 +60,8 @@ func exceptionsOnlyOf(day, other *attendance.Day) (names []string) {
 		names = append(names, string(summary.Absent))
 	}
 	for _, mark := range day.Marks {
-		if summary.ExceptionOfMark(mark) != "" && !slices.Contains(other.Marks, mark) {
+		imported := mark == attendance.MarkSentLate && timesheet.OnlyImported(day, "") // no screen flags such a day
+		if summary.ExceptionOfMark(mark) != "" && !imported && !slices.Contains(other.Marks, mark) {
 			names = append(names, string(mark))
 		}
 	}
