@@ -4,6 +4,7 @@
 import { decisionText, withheld } from "../app/day/outside-words";
 import { explainDay } from "../app/day/phone";
 import { why } from "../app/day/question";
+import { reasonText } from "../app/day/reasons";
 import { texts } from "../app/lib/text";
 import { readCorrections, request } from "./api.js";
 import { element, get } from "./dom.js";
@@ -194,7 +195,7 @@ function renderRequests({ corrections, more }) {
     const op = decisionText(r, (time) => hour(Date.parse(time), shown.me.days.find((day) => day.date === r.work_date)?.zone ?? zone())) || t(`op_${r.op}`);
     const what = [r.op !== "add" && !r.job && op, r.kind && t(`kind_${r.kind}`), r.job && nameOfJob(r.job), at].filter(Boolean).join(", ");
     return element("li", { className: r.decision }, element("strong", {}, what),
-      element("span", { className: "state" }, t(states[r.decision])), element("q", { dir: "auto" }, r.reason),
+      element("span", { className: "state" }, t(states[r.decision])), element("q", { dir: "auto" }, reasonText(r.reason)),
       ...(r.decided?.reason ? [element("q", { dir: "auto" }, r.decided.reason)] : []));
   }));
   if (more) get("requests").append(element("li", {}, t("more_requests")));

@@ -6,6 +6,7 @@ import { dateTime, zoneSuffix } from "../lib/format";
 import { isDispute, term } from "../requests/kinds";
 import { bankFigures } from "./bank";
 import { shares } from "./posts";
+import { reasonText } from "./reasons";
 import { t } from "./texts";
 import {
   type Correction,
@@ -77,7 +78,7 @@ function Change({ report, correction }: { report: Report; correction: Correction
     <div>
       <strong class={undone || correction.decision === "refused" ? "why-void" : ""}>{change(report, correction)}</strong>
       <small>
-        <bdi>{nameIn(report.people, correction.author)}</bdi>: <q dir="auto">{correction.reason}</q>
+        <bdi>{nameIn(report.people, correction.author)}</bdi>: <q dir="auto">{reasonText(correction.reason)}</q>
       </small>
       {decided && (
         <small>

@@ -4,6 +4,7 @@ import { bankWord } from "../balances/bank-texts";
 import { accountOf, line } from "../balances/statement";
 import { t as ledger, ruleName, ruleText, yearStart } from "../balances/texts";
 import { decisionText } from "../day/outside-words";
+import { reasonText } from "../day/reasons";
 import { kindName as punchName } from "../day/wording";
 import { fieldName } from "../exports/texts";
 import type { Schemas } from "../lib/api";
@@ -182,7 +183,7 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
       v.at && dateTime(String(v.at), zone),
       v.op !== "note" && v.source,
       v.by_seconds && scalar("seconds", v.by_seconds),
-      v.reason,
+      v.reason && reasonText(String(v.reason)),
     ),
 };
 

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
+import { reasonText } from "../day/reasons";
 import { Field, Form, Message } from "../lib/form";
 import { dateRange, dateTime, duration } from "../lib/format";
 import { sealWord } from "../lib/sealed";
@@ -135,7 +136,7 @@ function changesOf({ versions, latest }: Person, names: Names): string[] {
   const authorship = (c: Correction): (string | undefined)[] => {
     const author = who(latest, c.author, names);
     const by = c.decided_by ? inspect("approved_by", { author, decider: who(latest, c.decided_by, names) }) : inspect("by", { author });
-    return [by, dateTime(c.made_at, zone), reveal(latest, c.reason)];
+    return [by, dateTime(c.made_at, zone), reasonText(reveal(latest, c.reason))];
   };
   const edits = editsOf(latest, zone).map(({ what, was, is, corrections }) => {
     const change = inspect(what === "added" ? "add" : what === "cancelled" ? "void" : "changed", {

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { withheld } from "../day/outside-words";
+import { reasonText } from "../day/reasons";
 import { importedText } from "../day/source";
 import { fieldName } from "../exports/texts";
 import { address, type Schemas, useGet } from "../lib/api";
@@ -76,7 +77,7 @@ function Row({ adjustment: a, devices }: { adjustment: Schemas["PayRunAdjustment
         {a.causes.map(({ kind, source, author, reason }, i) => (
           <p key={i}>
             {cause.maybe(kind) ?? cause("recalculated")} {source && <bdi>({devices.get(source) ?? importedText(source) ?? source})</bdi>}
-            {author && <bdi>{author}</bdi>} {reason && <q dir="auto">{reason}</q>}
+            {author && <bdi>{author}</bdi>} {reason && <q dir="auto">{reasonText(reason)}</q>}
           </p>
         ))}
       </div>

@@ -5,6 +5,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { t as shared } from "../../src/messages.js";
 import { read } from "../../src/store.js";
 import { decisionText } from "../day/outside-words";
+import { reasonText } from "../day/reasons";
 import type { Schemas } from "../lib/api";
 import { clock, date, duration } from "../lib/format";
 import { download, type Entry, entriesOf, type File, latestOf, reveal } from "./file";
@@ -80,7 +81,7 @@ function Corrections({ entry, statement, file, edits = [] }: Sealed & Pick<Repor
     <p class="record-soft">
       <bdi>{personName(entry, file, who)}</bdi>
       {reason && ": "}
-      {reason && <q dir="auto">{reveal(entry, reason) ?? t("withheld")}</q>}
+      {reason && <q dir="auto">{reasonText(reveal(entry, reason)) ?? t("withheld")}</q>}
     </p>
   );
   const change = (c: Statement["corrections"][number]): string => {

@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { t as phoneText } from "../../src/messages.js";
 import { decisionText } from "../day/outside-words";
+import { reasonText } from "../day/reasons";
 import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
 import { allowed, type Offering, useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
@@ -174,7 +175,7 @@ export function CorrectionRow({ request }: { request: Schemas["Correction"] }): 
       <strong>{dispute ? t("dispute") : (what ?? t("other"))}</strong>
       <span>{punch(request.kind, request.at)}</span>
       {old && <small>{t("recorded", { punch: punch(old.kind, old.punched_at) })}</small>}
-      <q dir="auto">{request.reason}</q>
+      <q dir="auto">{reasonText(request.reason)}</q>
       {dispute && <small>{t("disputeHint")}</small>}
       <Link to={address("/board/timesheets", { from: day, to: day, employee, date: day })}>{t("viewDay")}</Link>
     </Row>
