@@ -13,7 +13,6 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/internal/access/bearer"
 	"github.com/punchclock/punchclock/node/internal/plumbing/times"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
@@ -25,8 +24,10 @@ import (
 
 // punchesCommand is `punchclock punches`.
 type punchesCommand struct {
-	Import importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file or of timecards. Each line is counted as recorded, replayed (already stored) or refused. Safe to repeat. Exit status 0: every line is stored, 1: some lines were refused or held back, or the file needs attention, 3: the service did not confirm all lines, so run it again."`
-	Rezone rezoneCommand        `cmd:"" help:"List the punches whose local times were imported with an older time zone table and are now off, and move them. Safe to repeat."`
+	Import  importPunchesCommand `cmd:"" help:"Record the punches of a terminal's file or of timecards. Each line is counted as recorded, replayed (already stored) or refused. Safe to repeat. Exit status 0: every line is stored, 1: some lines were refused or held back, or the file needs attention, 3: the service did not confirm all lines, so run it again."`
+	Imports listImportsCommand   `cmd:"" help:"List the latest imports of punches, the newest first."`
+	Undo    undoImportCommand    `cmd:"" help:"Take back the punches of an import, and restore those that it replaced, as audited corrections. Punches of other imports stay. Safe to repeat."`
+	Rezone  rezoneCommand        `cmd:"" help:"List the punches whose local times were imported with an older time zone table and are now off, and move them. Safe to repeat."`
 }
 
 type importPunchesCommand struct {
@@ -48,17 +49,7 @@ type importPunchesCommand struct {
 // Run implements the command.
 func (c *importPunchesCommand) Run(ctx context.Context, out io.Writer) error {
 	defer c.File.Close() //nolint:errcheck // it was only read
-	token := client.TokenFile(c.TokenFile)
-	text, err := token(ctx)
-	if err != nil {
-		return fmt.Errorf("--token-file: %w", err)
-	}
-	// Punch ids are derived from --company, so they would belong to one company and the receipts to another.
-	if of := bearer.Company(text); of != "" && of != c.Company {
-		return fmt.Errorf("--company: is %s, the token is of %s", c.Company, of)
-	}
-
-	sender, err := client.New(client.Config{Endpoints: c.Endpoint, Token: token, HTTPClient: tracedClient(ctx)})
+	sender, err := (&serviceFlags{c.Endpoint, c.TokenFile, c.Company}).connect(ctx)
 	if err != nil {
 		return err
 	}
@@ -178,27 +169,22 @@ type punchImport struct {
 	progress *progressbar.ProgressBar // nil until punches are sent
 
 	recorded, refused, held, overlaps int
-	undecided                         int // punches whose corrections are only requests
-	// requested is nil until sendParts has stored corrections, and then has the people for whom those are only requests.
-	requested map[string]bool
-	replayed  punchfile.Spool
-	newest    time.Time // the latest time among the punches sent so far
+	undecided                         int             // punches whose corrections are only requests
+	requested                         map[string]bool // the people whose corrections are only requests
+	replayed                          punchfile.Spool
+	newest                            time.Time // the latest time among the punches sent so far
 }
 
 // carryOut shows or does what the flags ask for.
-func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File, plan *punchfile.Plan) (err error) {
+func (in *punchImport) carryOut(ctx context.Context, file *punchfile.File, plan *punchfile.Plan) error {
+	in.showEdits(plan)
 	switch {
-	case !in.dryRun && in.mode == undo.Undo:
-		err = in.sendParts(ctx, plan)
-	case !in.dryRun:
-		err = in.keepRecords(ctx, plan)
-	}
-	if err != nil {
-		return err
-	}
-
-	if in.mode == undo.Undo && !file.IsEmpty() {
+	case in.mode == undo.Undo:
 		return in.undo(ctx, file, plan)
+	case !in.dryRun:
+		if err := in.keepRecords(ctx, plan); err != nil {
+			return err
+		}
 	}
 	if err := in.supersede(ctx, plan); err != nil {
 		return err

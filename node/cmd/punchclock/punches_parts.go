@@ -11,11 +11,14 @@ import (
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
 
-// sendParts has a node store the corrections of some actions, provided that the punches are still as the plan found them. After
-// that, apply only looks up what became of each.
-func (in *punchImport) sendParts(ctx context.Context, plan *punchfile.Plan, actions ...punchfile.Action) error {
-	requested := make(map[string]bool)
-	for parts := range undo.Groups(plan.Parts(actions...), undo.MaxSent) {
+// sendParts has a node store the plan's corrections, provided that the punches are still as the plan found them. A dry run sends
+// nothing.
+func (in *punchImport) sendParts(ctx context.Context, plan *punchfile.Plan) error {
+	if in.dryRun {
+		return nil
+	}
+	in.requested = make(map[string]bool)
+	for parts := range undo.Groups(plan.Parts(), undo.MaxSent) {
 		var response struct {
 			Outcomes []undo.Outcome `json:"outcomes"`
 		}
@@ -30,10 +33,9 @@ func (in *punchImport) sendParts(ctx context.Context, plan *punchfile.Plan, acti
 			if outcome == undo.Changed {
 				return changedMeanwhile(parts[i].Employee)
 			}
-			requested[parts[i].Employee] = requested[parts[i].Employee] || outcome == undo.Requested
+			in.requested[parts[i].Employee] = in.requested[parts[i].Employee] || outcome == undo.Requested
 		}
 	}
-	in.requested = requested
 	return plan.Err()
 }
 

@@ -62,6 +62,7 @@ type storedPage struct {
 	Corrections []correction.Entry `json:"corrections"`
 	Badges      []undo.Badge       `json:"entries"`
 	Records     []*undo.Record     `json:"records"`
+	Imports     []undo.Summary     `json:"imports"`
 	Next        string             `json:"next"`
 }
 
@@ -105,6 +106,32 @@ func (s *service) Imports(ctx context.Context, from, to attendance.Date) (record
 		}
 	})
 	return records, err
+}
+
+// Dates implements punchfile.Source.
+func (s *service) Dates(ctx context.Context, id string) (from, to attendance.Date, found bool, err error) {
+	from = attendance.MaxDate
+	cover := func(first, last attendance.Date) {
+		from = min(from, first)
+		to = max(to, last)
+		found = true
+	}
+	visit := func(p *storedPage) {
+		for _, summary := range p.Imports {
+			cover(summary.From, summary.To)
+		}
+		for _, r := range p.Records {
+			if r.Import == id {
+				cover(r.From, r.To)
+			}
+		}
+	}
+	err = s.eachPage(ctx, "/v1/imports", url.Values{"import": {id}}, "after", visit)
+	if e, ok := errors.AsType[*client.Error](err); ok && e.Code == punch.Invalid {
+		// A node of release 0.7 finds records only by their dates.
+		err = s.eachPage(ctx, "/v1/imports", between(attendance.MinDate, attendance.MaxDate), "after", visit)
+	}
+	return from, to, found, err
 }
 
 // Recorded implements punchfile.Source.

@@ -4,13 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"time"
 
-	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/client"
-	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/punchfile"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 )
@@ -24,67 +21,55 @@ const (
 	correctionWaits // its correction is only a request, which another manager must decide
 )
 
-// apply sends the corrections of a step, unless this is a dry run, or sendParts has sent them.
-func (in *punchImport) apply(ctx context.Context, step undo.Step) (correctionOutcome, error) {
+// outcomeOf returns what sendParts has made of a step.
+func (in *punchImport) outcomeOf(step undo.Step) correctionOutcome {
 	switch {
 	case step.Waits:
-		return correctionWaits, nil
+		return correctionWaits
 	case len(step.Corrections) == 0:
-		return neededNoCorrection, nil
+		return neededNoCorrection
 	case in.requested[step.Corrections[0].Employee]:
-		return correctionWaits, nil
-	case in.dryRun, in.requested != nil:
-		return corrected, nil
+		return correctionWaits
 	}
-	outcome := corrected
-	for _, c := range step.Corrections {
-		var stored correction.Entry
-		if err := in.api.Call(ctx, http.MethodPost, "/v1/corrections", c, &stored); err != nil {
-			return neededNoCorrection, err
-		}
-		if stored.Decision != attendance.Accepted {
-			outcome = correctionWaits
-		}
-	}
-	return outcome, nil
+	return corrected
 }
 
-// applyAll carries out the steps of one action, and counts their outcomes.
-func (in *punchImport) applyAll(ctx context.Context, plan *punchfile.Plan, action punchfile.Action) (map[correctionOutcome]int, error) {
+// tally counts the outcomes of the steps of one action.
+func (in *punchImport) tally(plan *punchfile.Plan, action punchfile.Action) map[correctionOutcome]int {
 	counts := make(map[correctionOutcome]int)
 	for step := range plan.Steps(action) {
-		outcome, err := in.apply(ctx, step.Step)
-		if err != nil {
-			return counts, fmt.Errorf("at a punch of %s at %s: %w", step.Punch.Employee, step.Punch.At.Format(time.RFC3339), err)
-		}
-		counts[outcome]++
+		counts[in.outcomeOf(step.Step)]++
 	}
 	in.undecided += counts[correctionWaits]
-	return counts, plan.Err()
+	return counts
 }
 
-// supersede voids the punches that the file replaces. That comes before the new punches because, after an interruption,
-// shifts could not be told apart in a mixture of old and new punches.
+// supersede sends the corrections of an import. They come before the new punches because, after an interruption, shifts could not
+// be told apart in a mixture of old and new punches.
 func (in *punchImport) supersede(ctx context.Context, plan *punchfile.Plan) error {
-	if plan.Overlaps == 0 {
-		return nil
+	if err := in.sendParts(ctx, plan); err != nil {
+		return err
 	}
-	if !in.dryRun {
-		if err := in.sendParts(ctx, plan, punchfile.Supersede); err != nil {
-			return err
-		}
-	}
-	counts, err := in.applyAll(ctx, plan, punchfile.Supersede)
-	in.requested = nil // The corrections that follow the punches are sent one by one.
+	voided := in.tally(plan, punchfile.Supersede)[corrected]
 	switch {
-	case err != nil:
-		return unfinished("--replace stopped before it recorded the new punches", err)
+	case plan.Overlaps == 0:
 	case in.dryRun:
-		fmt.Fprintf(in.out, "%d shifts would replace earlier ones, of which %d punches would be voided\n", plan.Overlaps, counts[corrected])
+		fmt.Fprintf(in.out, "%d shifts would replace earlier ones, of which %d punches would be voided\n", plan.Overlaps, voided)
 	default:
-		fmt.Fprintf(in.out, "%d shifts replace earlier ones, of which %d punches were voided\n", plan.Overlaps, counts[corrected])
+		fmt.Fprintf(in.out, "%d shifts replace earlier ones, of which %d punches were voided\n", plan.Overlaps, voided)
 	}
 	return nil
+}
+
+// showEdits prints the corrections of managers that return with the punches which the plan restores.
+func (in *punchImport) showEdits(plan *punchfile.Plan) {
+	for _, edit := range plan.Edits() {
+		what := outlineShift([]undo.Stored{edit.Stored})
+		if edit.Removed {
+			what += " (removed by a manager)"
+		}
+		fmt.Fprintf(in.out, "an earlier edit applies again: %s: %s\n", edit.Employee, what)
+	}
 }
 
 // What --undo reports for a punch.
@@ -98,44 +83,38 @@ const (
 
 var undoResults = map[correctionOutcome]string{corrected: takenBack, neededNoCorrection: alreadyVoid, correctionWaits: awaiting}
 
-// undo voids the punches that an import of the file has recorded, and then restores those that it has replaced.
+// undo voids the punches that an import has recorded, and restores those that it has replaced.
 func (in *punchImport) undo(ctx context.Context, f *punchfile.File, plan *punchfile.Plan) error {
+	if err := in.sendParts(ctx, plan); err != nil {
+		return err
+	}
 	in.explainUndo(f, &plan.Undo)
-	in.progress = in.newBar(f.Punches.Count())
-	defer in.clearBar()
+	if !plan.Undo.Unrecorded {
+		in.refused = 0 // the record covers the lines that cannot be read today
+	}
 	counts := make(map[string]int)
 	for step := range plan.Steps(punchfile.TakeBack, punchfile.Keep, punchfile.Unrecorded, punchfile.Misread) {
-		_ = in.progress.Add(1) // a failure to draw the bar does not fail the import
 		p := &step.Punch
-		outcome, err := in.apply(ctx, step.Step)
-		result := undoResults[outcome]
-		switch {
-		case step.Action == punchfile.Misread:
+		result := undoResults[in.outcomeOf(step.Step)]
+		switch step.Action {
+		case punchfile.Misread:
 			in.refuse(p.Line, fmt.Errorf("it was recorded as %s at %s; give the --zone and --repeated-hour of that import", p.Kind, p.At.Format(time.RFC3339)))
 			continue
-		case client.IsFinal(err):
-			in.refuse(p.Line, err)
-			continue
-		case err != nil:
-			return unfinished("--undo stopped at the punches of "+p.Employee, err)
-		case step.Action == punchfile.Keep:
+		case punchfile.Keep:
 			result = keptShared
-		case step.Action == punchfile.Unrecorded:
+		case punchfile.Unrecorded:
 			result = notRecorded
 		}
 		counts[result]++
 		in.line(p, result)
 	}
 
-	reinstated, err := in.applyAll(ctx, plan, punchfile.Reinstate)
-	if err != nil {
-		return unfinished("--undo stopped before it restored what the import had replaced", err)
-	}
+	reinstated := in.tally(plan, punchfile.Reinstate)
 	counts[awaiting] += reinstated[correctionWaits]
 	if reinstated[corrected] > 0 {
 		fmt.Fprintf(in.out, "%d punches that the import had replaced count again\n", reinstated[corrected])
 	}
-	return in.reportUndo(f, counts, len(reinstated) > 0)
+	return errors.Join(plan.Err(), in.reportUndo(f, counts, plan.Undo.Unrecorded))
 }
 
 func (in *punchImport) explainUndo(f *punchfile.File, found *punchfile.UndoFindings) {
@@ -150,18 +129,17 @@ func (in *punchImport) explainUndo(f *punchfile.File, found *punchfile.UndoFindi
 	}
 	if found.Unrecorded {
 		fmt.Fprintln(os.Stderr, "warning: no import of exactly this file is remembered, so all of its punches are taken back, "+
-			"even those that an earlier import has recorded, and nothing that it has replaced is restored")
-	}
-	if found.Shared > 0 {
-		fmt.Fprintf(os.Stderr, "warning: %d of these punches belong to an import of another file\n", found.Shared)
+			"and nothing that it has replaced is restored")
 	}
 }
 
-func (in *punchImport) reportUndo(f *punchfile.File, counts map[string]int, replaced bool) error {
+func (in *punchImport) reportUndo(f *punchfile.File, counts map[string]int, unrecorded bool) error {
 	if in.dryRun {
 		fmt.Fprintln(in.out, "dry run: nothing was changed; the result would be")
 	}
-	fmt.Fprintf(in.out, "%s: ", summaryOf(f))
+	if f.Lines() > 0 {
+		fmt.Fprintf(in.out, "%s: ", summaryOf(f))
+	}
 	for _, result := range []string{takenBack, alreadyVoid, notRecorded, keptShared, awaiting} {
 		fmt.Fprintf(in.out, "%d %s, ", counts[result], result)
 	}
@@ -174,7 +152,7 @@ func (in *punchImport) reportUndo(f *punchfile.File, counts map[string]int, repl
 		return undecided(counts[awaiting])
 	case in.refused > 0:
 		return errors.New("some lines were not taken back")
-	case counts[takenBack]+counts[alreadyVoid]+counts[keptShared] == 0 && !replaced:
+	case counts[takenBack]+counts[alreadyVoid]+counts[keptShared] == 0 && unrecorded:
 		return errors.New("no import of this file with these options was found; give the --source, --columns and --map of the import")
 	}
 	return nil
@@ -184,35 +162,36 @@ func (in *punchImport) reportUndo(f *punchfile.File, counts map[string]int, repl
 // It restores replayed punches that --undo has voided, and fails if the file also counts under the other layout. plan is nil
 // if the file has not been compared yet.
 func (in *punchImport) reconcile(ctx context.Context, f *punchfile.File, plan *punchfile.Plan) error {
-	var rival *punchfile.Rival
-	var err error
 	if plan == nil {
+		var err error
 		plan, err = f.Compare(ctx, replays{in.service, &in.replayed}, func(undo.Comparison) {})
 		defer plan.Close() //nolint:staticcheck // it must be closed after an error too
+		if err != nil {
+			return in.unreconciled(err)
+		}
+		in.showEdits(plan)
+		if err := in.sendParts(ctx, plan); err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		rival, err = f.FindRival(ctx, in.service)
-	}
-	if err != nil {
-		return in.unreconciled(err)
-	}
-
-	if err := in.restore(ctx, plan); err != nil {
-		return err
+	if counts := in.tally(plan, punchfile.Restore); counts[corrected]+counts[neededNoCorrection] > 0 {
+		fmt.Fprintf(in.out, "of the replayed punches: %d restored after --undo, %d left void by a manager's correction\n",
+			counts[corrected], counts[neededNoCorrection])
 	}
 	// Unless the rule for double taps applies, each punch without a direction would end the session that its in begins.
-	undirected, err := in.applyAll(ctx, plan, punchfile.Undirected)
-	if err != nil {
-		return unfinished("the punches are recorded, but those of an earlier import without directions still count", err)
+	if undirected := in.tally(plan, punchfile.Undirected)[corrected]; undirected > 0 {
+		fmt.Fprintf(in.out, "took back %d punches that an earlier import of this file recorded without a direction\n", undirected)
 	}
-	if undirected[corrected] > 0 {
-		fmt.Fprintf(in.out, "took back %d punches that an earlier import of this file recorded without a direction\n", undirected[corrected])
+
+	rival, err := f.FindRival(ctx, in.service)
+	if err != nil {
+		return in.unreconciled(err)
 	}
 	if rival != nil {
 		return fmt.Errorf("the hours are wrong, because line %d and perhaps others also count as %q, from an import with other columns; "+
 			"if that import was the wrong one, run this command with --undo %s", rival.Line, rival.Kind, columnsFlag(rival.Columns))
 	}
-	return nil
+	return plan.Err()
 }
 
 // unreconciled reports that earlier imports could not be read. An import must work without the right to read corrections, and
@@ -230,30 +209,6 @@ func (in *punchImport) unreconciled(err error) error {
 		return unfinished(step, err)
 	}
 	return nil
-}
-
-func (in *punchImport) restore(ctx context.Context, plan *punchfile.Plan) error {
-	var restored, void int
-	var refused error
-	for step := range plan.Steps(punchfile.Restore) {
-		switch outcome, err := in.apply(ctx, step.Step); {
-		case client.IsFinal(err):
-			fmt.Fprintf(os.Stderr, "line %d: not restored: %v\n", step.Punch.Line, err)
-			refused = errors.New("some punches that --undo had taken back stay void")
-		case err != nil:
-			return unfinished(fmt.Sprintf("restoring what --undo had taken back stopped at line %d", step.Punch.Line), err)
-		case outcome == corrected:
-			restored++
-		case outcome == correctionWaits:
-			in.undecided++
-		case step.Voided:
-			void++
-		}
-	}
-	if restored+void > 0 {
-		fmt.Fprintf(in.out, "of the replayed punches: %d restored after --undo, %d left void by a manager's correction\n", restored, void)
-	}
-	return errors.Join(refused, plan.Err())
 }
 
 func undecided(punches int) error {

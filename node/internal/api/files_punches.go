@@ -43,6 +43,7 @@ type wirePunchFile struct {
 	MoreLacking int               `json:"more_lacking,omitzero"`
 	Corrections []undo.Correction `json:"corrections,omitempty"`
 	Parts       []undo.Part       `json:"parts,omitempty"`
+	Edits       []undo.Edit       `json:"edits,omitempty"`
 	Counting    int               `json:"counting,omitzero"`
 	Undecided   int               `json:"undecided,omitzero"`
 	Unlabelled  int               `json:"unlabelled,omitzero"`
@@ -98,6 +99,9 @@ func (c *call) punchFileQuery() (q punchFileQuery, err error) {
 // batches, so that they take the same path as every other punch. The corrections that replace, take back or restore an
 // earlier import go to carryOutParts.
 func (a *API) readPunchFile(c *call) (reply, error) {
+	if c.r.URL.Query().Has("undo") {
+		return a.planUndo(c)
+	}
 	q, err := c.punchFileQuery()
 	if err != nil {
 		return reply{}, err
@@ -141,15 +145,11 @@ func (a *API) readPunchFile(c *call) (reply, error) {
 		return impact.Paid
 	})
 	defer plan.Close() //nolint:staticcheck // it must be closed after an error too
-	switch {
-	case errors.Is(err, punchfile.ErrBuried):
-		return reply{}, &punch.Error{Code: punch.Conflict, Field: "mode", Message: err.Error()}
-	case errors.Is(err, undo.ErrTangled):
-		return reply{}, importError(&table.Error{Code: "tangled", Message: err.Error()})
-	case err == nil:
-		body.describe(file, plan, refused)
-		err = a.followPlan(c, &q, file, plan, &body)
+	if err != nil {
+		return reply{}, planError(err)
 	}
+	body.describe(file, plan, refused)
+	err = a.followPlan(c, &q, file, plan, &body)
 	if err == nil && q.impact && previewed != plan {
 		impact, err = a.previewPlan(c, plan)
 	}
@@ -220,6 +220,7 @@ func (w *wirePunchFile) describe(file *punchfile.File, plan *punchfile.Plan, ref
 	w.Lacking = plan.Lacking
 	w.MoreLacking = plan.MoreLacking
 	w.Counting = plan.Counting
+	w.Edits = plan.Edits()
 	w.Unlabelled = plan.Unlabelled
 	w.Unrecorded = plan.Undo.Unrecorded
 	slices.Sort(w.BesideLive)

@@ -67,6 +67,7 @@ type File struct {
 	opts      Options
 	content   *io.SectionReader
 	digest    []byte    // of content
+	recorded  string    // see Recorded
 	dropped   Spool     // the ins and outs of rows that are time off or left out
 	from, to  time.Time // span both Punches and dropped
 	lastStart time.Time // the time of the latest in, or of the earliest punch if there is none
@@ -203,8 +204,10 @@ func (f *File) cover(at time.Time) {
 // Lines counts the punches and the refused lines.
 func (f *File) Lines() int { return f.Punches.Count() + f.Refused }
 
-// IsEmpty reports whether the file has nothing to record and nothing to compare.
-func (f *File) IsEmpty() bool { return f.Punches.Count()+f.dropped.Count() == 0 }
+// IsEmpty reports whether the file has nothing to record and nothing to compare. An undo needs no rows if its import has a record.
+func (f *File) IsEmpty() bool {
+	return f.opts.Mode != undo.Undo && f.Punches.Count()+f.dropped.Count() == 0
+}
 
 // Has reports whether the file is a table with a column.
 func (f *File) Has(column string) bool {
@@ -217,6 +220,9 @@ func (f *File) IsTimecard() bool { return f.Has("out") }
 // ID identifies the import by the file's content and by the way in which it was read. Records store it, so its rule must
 // never change.
 func (f *File) ID() string {
+	if f.recorded != "" {
+		return f.recorded
+	}
 	hash := sha256.New()
 	fmt.Fprintf(hash, "%x %q %q", f.digest, f.Config.Source, f.Config.Columns)
 	if f.Config.Zone != nil {

@@ -23,6 +23,8 @@ type Source interface {
 	Voids(ctx context.Context, from, to attendance.Date, into *undo.Voids) error
 	// Imports returns the records that have punches in a range of dates, each shortened by Record.Near.
 	Imports(ctx context.Context, from, to attendance.Date) ([]*undo.Record, error)
+	// Dates returns the first and the last date of an import's records, if it has any.
+	Dates(ctx context.Context, id string) (from, to attendance.Date, found bool, err error)
 }
 
 // Days has the dates of each employee, in order.
@@ -158,9 +160,6 @@ func (p *Plan) loadVoids(ctx context.Context) error {
 		return nil
 	}
 	p.voids = undo.New(p.file.Config)
-	if p.file.opts.Mode == undo.Undo {
-		p.voids.Undo(p.file.ID())
-	}
 	from, to := undo.Around(p.file.from, p.file.to)
 	return p.source.Voids(ctx, from, to, p.voids)
 }
@@ -319,7 +318,7 @@ func (p *Plan) shareOf(id, employee string) Share {
 
 // Parts yields the corrections of some actions, or of all, as the node takes them. The last part of each person in an undo also marks
 // the person's record, unless an earlier request about her punches is still waiting.
-func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
+func (p *Plan) Parts() iter.Seq[undo.Part] {
 	return func(yield func(undo.Part) bool) {
 		ended := make(map[string][]undo.RecordKey)
 		for _, r := range p.Undo.ended {
@@ -327,7 +326,7 @@ func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
 		}
 		splitter := p.voids.Splitter()
 		for _, employee := range p.steps.employees {
-			corrections, waits := p.correctionsOf(employee, actions)
+			corrections, waits := p.correctionsOf(employee)
 			parts := splitter.Split(corrections)
 			for _, key := range ended[employee] {
 				if len(parts) == 0 || parts[len(parts)-1].Undone != nil {
@@ -347,12 +346,11 @@ func (p *Plan) Parts(actions ...Action) iter.Seq[undo.Part] {
 	}
 }
 
-func (p *Plan) correctionsOf(employee string, actions []Action) (corrections []undo.Correction, waits bool) {
+func (p *Plan) correctionsOf(employee string) (corrections []undo.Correction, waits bool) {
 	for _, each := range p.steps.Of(employee) {
-		if s := p.step(Action(each.Note), each); len(actions) == 0 || slices.Contains(actions, s.Action) {
-			corrections = append(corrections, s.Corrections...)
-			waits = waits || s.Waits
-		}
+		s := p.step(Action(each.Note), each)
+		corrections = append(corrections, s.Corrections...)
+		waits = waits || s.Waits
 	}
 	return corrections, waits
 }

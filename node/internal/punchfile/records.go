@@ -19,6 +19,9 @@ const (
 	MaxRecords = 1000
 	// keptRecords is how many imports are remembered for one person, so that a nightly import does not fill the database.
 	keptRecords = 20
+	// MaxListed is how many of a company's latest imports are listed. An older one may have lost the records of some of its people,
+	// and an undo by its id would then miss them.
+	MaxListed = keptRecords
 )
 
 // Batches groups records so that each group fits into one request, and the punches that it names into one read.
@@ -111,10 +114,10 @@ func checkRecords(list []undo.Record) (employees, imports []string, err error) {
 		r := &list[i]
 		field := fmt.Sprintf("records[%d].", i)
 		key := [2]string{r.Employee, r.Import}
-		id, notHex := hex.DecodeString(r.Import)
+		if err := CheckID(field+"import", r.Import); err != nil {
+			return nil, nil, err
+		}
 		switch {
-		case notHex != nil || len(id) != idBytes:
-			return nil, nil, punch.InvalidField(field+"import", "must have %d hexadecimal digits", 2*idBytes)
 		case !punch.ValidEmployee(r.Employee):
 			return nil, nil, punch.InvalidField(field+"employee", punch.EmployeeRule)
 		case seen[key]:
@@ -129,6 +132,14 @@ func checkRecords(list []undo.Record) (employees, imports []string, err error) {
 		imports = append(imports, r.Import)
 	}
 	return employees, slices.Compact(slices.Sorted(slices.Values(imports))), nil
+}
+
+// CheckID returns an error about a field unless it has the form of an import's id.
+func CheckID(field, id string) error {
+	if raw, err := hex.DecodeString(id); err != nil || len(raw) != idBytes {
+		return punch.InvalidField(field, "must have %d hexadecimal digits", 2*idBytes)
+	}
+	return nil
 }
 
 func outOfRange(id punch.ID) bool { return !id.Time().Before((attendance.MaxDate + 1).Time()) }

@@ -1,6 +1,7 @@
 package punchfile
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 var seeds = flag.Int("seeds", 100, "how many random histories of imports to try")
@@ -66,6 +68,114 @@ func (l ledger) without(rows []row) ledger {
 	return slices.DeleteFunc(l, func(other []row) bool { return slices.Equal(other, rows) })
 }
 
+func (o *office) Dates(_ context.Context, id string) (from, to attendance.Date, found bool, _ error) {
+	from = attendance.MaxDate
+	for _, r := range o.records {
+		if r.Import == id {
+			from = min(from, r.From)
+			to = max(to, r.To)
+			found = true
+		}
+	}
+	return from, to, found, nil
+}
+
+func (o *office) idOf(rows string) string {
+	plan, _, _ := o.plan(undo.Add, rows)
+	return plan.file.ID()
+}
+
+func (o *office) undoByID(rows string) error {
+	id := o.idOf(rows)
+	var latest []undo.Summary
+	if _, _, found, _ := o.Dates(o.t.Context(), id); found {
+		latest = append(latest, undo.Summary{Import: id})
+	}
+	file, err := Recorded("office", id, latest)
+	if err != nil {
+		return err
+	}
+	return o.undoFile(file)
+}
+
+func (o *office) undoFile(file *File) error {
+	plan, err := file.Compare(o.t.Context(), o, nil)
+	if err != nil {
+		return err
+	}
+	for part := range plan.Parts() {
+		for _, c := range part.Corrections {
+			o.correct(c.Employee, c.Entry().Correction)
+		}
+		if key := part.Undone; key != nil {
+			err = errors.Join(err, Remember(o.t.Context(), o, []undo.Record{{Import: key.Import, Employee: key.Employee, Undone: true, Finished: true}}, o.tick()))
+		}
+	}
+	return err
+}
+
+func (o *office) mustRun(how, rows string) {
+	o.t.Helper()
+	if err := o.run(how, rows); err != nil {
+		o.t.Fatalf("%s %s: %v", how, rows, err)
+	}
+}
+
+func TestARecordedFileIsUndoneHoweverItIsReadToday(t *testing.T) {
+	const imported = "anna 01 8-16, anna 14 8-16, ben 28 9-17"
+	for _, today := range []string{"anna 14 8-16", "anna 14 9-15, ben 14 9-17", "employee,date,in,out\n"} {
+		o := newOffice(t)
+		o.mustRun("add", imported)
+		o.mustRun("add", "ben 14 9-17")
+		original, _, _ := o.plan(undo.Undo, imported)
+		reread, _, _ := o.plan(undo.Undo, today)
+		reread.file.digest = original.file.digest
+		if err := o.undoFile(reread.file); err != nil || o.counting() != "ben 14 9-17" {
+			t.Errorf("read as %q, the undo gives %v and leaves %q, want only the other import", today, err, o.counting())
+		}
+	}
+}
+
+func TestAFileIsUndoneByItsRowsForPeopleWhoseRecordsAreGone(t *testing.T) {
+	const imported = "anna 14 8-16, anna 15 8-16, ben 14 9-17"
+	o := newOffice(t)
+	o.mustRun("add", imported)
+	o.mustRun("add", "anna 15 8-16, anna 16 8-16")
+	delete(o.records, [2]string{"anna", o.idOf(imported)})
+	o.mustRun("undo", imported)
+	if got := o.counting(); got != "anna 15 8-16, anna 16 8-16" {
+		t.Errorf("the undo leaves %q, want the shifts of the other import", got)
+	}
+}
+
+func TestAnEditedFileIsRefusedUntilItsImportIsUndone(t *testing.T) {
+	const imported = "anna 14 8-16, ben 14 9-17"
+	o := newOffice(t)
+	o.mustRun("add", imported)
+	o.mustRun("replace", "anna 14 7-15") // so the edited file has only void punches
+	if _, _, err := o.plan(undo.Undo, "anna 14 8-16"); !errors.Is(err, ErrEdited) || !strings.HasSuffix(err.Error(), ": "+o.idOf(imported)) {
+		t.Errorf("the undo of an edited file gives %v, want a refusal that names only %s", err, o.idOf(imported))
+	}
+	if err := o.undoByID(imported); err != nil || o.counting() != "anna 14 7-15" {
+		t.Errorf("the undo by id gives %v and leaves %q, want only the replacement", err, o.counting())
+	}
+	o.mustRun("undo", "anna 14 8-16")
+}
+
+func TestAManagersRemovalIsAnnouncedOnlyWhenItsShiftReturns(t *testing.T) {
+	const rows = "anna 14 8-16"
+	o := newOffice(t)
+	o.mustRun("add", rows)
+	o.correct("anna", attendance.Correction{ID: attendance.ID(punch.NewID()), Op: attendance.OpVoid, Target: o.punches["anna"][1].ID})
+	if plan, _, _ := o.plan(undo.Add, rows); len(plan.Edits()) != 0 {
+		t.Errorf("a repeated import announces %+v, want nothing", plan.Edits())
+	}
+	o.mustRun("undo", rows)
+	if plan, _, _ := o.plan(undo.Add, rows); len(plan.Edits()) != 1 || !plan.Edits()[0].Removed {
+		t.Errorf("an import after an undo announces %+v, want the removed out", plan.Edits())
+	}
+}
+
 // refuseUndo confirms an undo as release 0.6 does, and has all of its corrections refused.
 func (o *office) refuseUndo(rows string) {
 	plan, _, err := o.plan(undo.Undo, rows)
@@ -111,9 +221,12 @@ func TestTheDaysAreThoseOfTheImportsThatRemain(t *testing.T) {
 			history = append(history, how+" "+textOf(rows))
 
 			var err error
-			if how == "refused undo" {
+			switch {
+			case how == "refused undo":
 				o.refuseUndo(textOf(rows))
-			} else {
+			case how == "undo" && seed%2 == 0:
+				err = o.undoByID(textOf(rows))
+			default:
 				err = o.run(how, textOf(rows))
 			}
 			switch {

@@ -2,7 +2,9 @@ package store
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -80,6 +82,36 @@ func (db *DB) Imports(ctx context.Context, home string, q ImportQuery) (list []*
 		return err
 	})
 	return slices.DeleteFunc(list, func(r *undo.Record) bool { return r == nil }), err
+}
+
+// importSummariesSQL adds up the records of each import, so that their ids stay in the database. The base64 of n ids has
+// 64n/3 characters and a little padding. Times are in UTC, so without the final Z their texts are in order.
+var importSummariesSQL = `SELECT t.name, max(split_part(split_part(substr(t.document, 1, 200), '"made_at":"', 2), 'Z', 1)) AS made_at,
+		min(` + importMember("from") + `), max(` + importMember("date") + `), count(*),
+		sum(div(length(split_part(split_part(t.document, '"punches":"', 2), '"', 1)) * 3, 64))::int8,
+		count(*) FILTER (WHERE strpos(t.document, '"undone":true') = 0)` +
+	importsFrom + ` AND t.name LIKE $4::text GROUP BY t.name ORDER BY made_at DESC, t.name LIMIT $5`
+
+// ImportSummaries returns the latest imports, or only the one with an id, which must have passed punchfile.CheckID.
+func (db *DB) ImportSummaries(ctx context.Context, home, company, id string, limit int) (list []undo.Summary, err error) {
+	scan := func(row pgx.CollectableRow) (s undo.Summary, err error) {
+		var madeAt, first, last string
+		var counting int
+		if err := row.Scan(&s.Import, &madeAt, &first, &last, &s.People, &s.Punches, &counting); err != nil {
+			return s, err
+		}
+		var from, to attendance.Date
+		err = errors.Join(s.MadeAt.UnmarshalText([]byte(madeAt+"Z")), from.UnmarshalText([]byte(first)), to.UnmarshalText([]byte(last)))
+		s.SetDates(from, to)
+		s.Import = strings.TrimPrefix(s.Import, importPrefix)
+		s.Undone = counting == 0
+		return s, err
+	}
+	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
+		list, err = v.last().collect(ctx, scan, importSummariesSQL, importPrefix+id+"%", limit)
+		return err
+	})
+	return list, err
 }
 
 // ImportsOf returns the records that some imports have for some employees.

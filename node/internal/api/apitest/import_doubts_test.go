@@ -95,7 +95,7 @@ func ratesOf(employee string) view {
 	}
 }
 
-func leaveLeft(employee, date string) view {
+func leaveLeftOn(employee, date string) view {
 	return shown("/v1/employees/"+employee+"/leave-balances?fresh=1&date="+date, "balances.0.remaining")
 }
 
@@ -252,7 +252,7 @@ func TestABalanceIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 			for i := range c.steps {
 				c.steps[i].options += fmt.Sprintf("&date=%d-04-01", year)
 			}
-			s.followImports(balancesFile, leaveLeft("anna", fmt.Sprint(year, "-12-31")), c.steps)
+			s.followImports(balancesFile, leaveLeftOn("anna", fmt.Sprint(year, "-12-31")), c.steps)
 		})
 	}
 }
@@ -261,7 +261,7 @@ func TestBankedHoursAreImported(t *testing.T) {
 	t.Parallel()
 	s := doubtShop(t)
 	s.given(`PUT /v1/company {"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":1.5}],` + banksHourForHour + `}}`)
-	s.followImports(balancesFile, shown("/v1/employees/anna/banked-overtime?fresh=1", "balance_seconds"), []importStep{
+	s.followImports(balancesFile, shown("/v1/overtime-bank?employee=anna", "employees.0.balance_seconds"), []importStep{
 		{"工号,假期类型,余额,单位\nanna,调休,16,小时", "date=<0>", "bank_rate[2]", "0"},
 		{"", "date=<0>&answer=bank_rate=2", "", "57600"},
 		{"", "date=<0>", "", "57600"},

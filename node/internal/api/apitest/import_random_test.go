@@ -261,7 +261,7 @@ func checkRandomBalances(s *Shop, f *writtenFile) {
 		options = []string{"date=<0>"}
 	}
 	f.truth["carry_over"] = "answer=carry_over=keep"
-	see := func(id string) view { return leaveLeft(id, s.DateIn(0)) }
+	see := func(id string) view { return leaveLeftOn(id, s.DateIn(0)) }
 	f.importTruthfully(s, balancesFile, f.checkStored(s, see, "30", want), options...)
 }
 

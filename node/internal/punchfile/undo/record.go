@@ -75,6 +75,24 @@ type Record struct {
 	Finished bool `json:"-"`
 }
 
+// Summary adds up the records of one import.
+type Summary struct {
+	Import string    `json:"import"`
+	MadeAt time.Time `json:"made_at"` // of its latest run, or of its undo
+	// From and To are the dates of its first and its last punch, including those that it has replaced.
+	From    attendance.Date `json:"from"`
+	To      attendance.Date `json:"to"`
+	People  int             `json:"people"`
+	Punches int             `json:"punches"`
+	Undone  bool            `json:"undone"` // for all of its people
+}
+
+// SetDates takes the dates of the import's records, which Around has widened.
+func (s *Summary) SetDates(from, to attendance.Date) {
+	s.From = min(from+slackDays, to)
+	s.To = max(to-slackDays, s.From)
+}
+
 // ChangedNothing reports whether the import found all of the person's punches in place.
 func (r *Record) ChangedNothing() bool { return len(r.Found) == len(r.Punches) && len(r.Replaced) == 0 }
 

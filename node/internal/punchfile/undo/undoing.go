@@ -8,6 +8,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/punchfile/terminal"
+	"github.com/punchclock/punchclock/node/internal/text/sitesource"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -134,19 +135,20 @@ func (u *Undoing) remains(id punch.ID) bool {
 	return !slices.ContainsFunc(u.all, func(r *Record) bool { return r.added(id) })
 }
 
-// Shared reports whether another import that counts has a punch too.
-func (u *Undoing) Shared(id punch.ID) bool {
-	counts, _ := u.replayed(id)
-	return counts
+// AddHolders adds the other imports that count and have a punch too.
+func (u *Undoing) AddHolders(imports map[string]bool, id punch.ID) {
+	for _, r := range u.remaining {
+		if r.Punches.Has(id) {
+			imports[r.Import] = true
+		}
+	}
 }
 
-// Spares reports whether a punch of the file must stay.
+// Spares reports whether a punch of the import must stay.
 func (u *Undoing) Spares(id punch.ID) bool {
-	switch {
-	case u.own == nil:
-		return false
-	case u.idle:
-		return u.Shared(id)
+	if u.own == nil || u.idle {
+		shared, _ := u.replayed(id)
+		return shared
 	}
 	return u.remains(id)
 }
@@ -221,7 +223,7 @@ func (u *Undoing) remainingShifts(willCount func(terminal.Punch) bool) (all []sh
 	c := u.newComparison(Undo)
 	var rest []terminal.Punch
 	for _, p := range unrecorded {
-		if willCount(p) && (c.isImported(&p) || u.own.Replaced.Has(p.ID)) {
+		if willCount(p) && (c.derivedFrom(&p, sitesource.Device(p.Source)) || u.own.Replaced.Has(p.ID)) {
 			rest = append(rest, p)
 		}
 	}

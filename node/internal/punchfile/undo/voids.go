@@ -19,7 +19,7 @@ import (
 )
 
 // These reasons distinguish this package's corrections from those that a person made, which an import must not cancel.
-// They are stored in the database, so they must never change.
+// They are stored in the database, so they must never change. The pages translate them in node/web/app/day/reasons.ts.
 const (
 	reasonUndo    = "import taken back with punches import --undo"
 	reasonRestore = "imported again after punches import --undo"
@@ -117,6 +117,24 @@ func (v *Voids) correctedAt(p *terminal.Punch) (at time.Time, corrected bool) {
 		}
 	}
 	return at, corrected
+}
+
+// Edit is a punch that a manager has corrected or removed. Its times have the offset of its file's zone.
+type Edit struct {
+	Employee string `json:"employee"`
+	Stored
+	Removed bool `json:"removed,omitzero"`
+}
+
+// EditOf returns what a manager has done to a punch, if anything.
+func (v *Voids) EditOf(p *terminal.Punch) (edit Edit, edited bool) {
+	edit = Edit{Employee: v.owner(p), ID: attendance.ID(p.ID), Kind: p.Kind, At: v.local(p)}
+	edit.Removed = slices.ContainsFunc(v.voidsOf(p), byPerson)
+	at, corrected := v.correctedAt(p)
+	if corrected && !edit.Removed {
+		edit.Corrected = at.In(edit.At.Location())
+	}
+	return edit, corrected || edit.Removed
 }
 
 // addedTo returns the punches that managers have added to an employee's days, and that still count.
