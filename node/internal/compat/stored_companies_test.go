@@ -183,6 +183,14 @@ func storeImportRecords(s *site) func() {
 	return func() {
 		importing("13:00", "--undo")
 		c.wantWorked("ivan", closedDay, 4*time.Hour)
+
+		var list struct{ Imports []struct{ Import string } }
+		s.decode(s.call(c.token, "GET", "/v1/imports", ""), &list)
+		if len(list.Imports) != 2 {
+			s.Fatalf("the list has %v, want the two imports of the release", list.Imports)
+		}
+		s.run("punches", "undo", list.Imports[1].Import, "--company="+c.id, "--endpoint="+s.url(), "--token-file="+s.file("importer", c.token))
+		c.wantWorked("ivan", closedDay, 0)
 	}
 }
 
