@@ -13,7 +13,8 @@ import { type Choices, Controls, type Reading, Select } from "../people/import_c
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
 import { Effect } from "../settings/effect";
-import { Earlier, type KindOf, type Mode, useKindOf } from "./import_earlier";
+import { Earlier, type KindOf, type Mode, useKindOf, whyNotUndone } from "./import_earlier";
+import { ImportList } from "./import_list";
 import { t } from "./import_texts";
 
 type PunchFile = Schemas["PunchFile"];
@@ -29,7 +30,11 @@ const maxStalls = 5; // batches in a row that settle nothing
 const reworded: Record<string, string> = { missing_column: "no_header", too_large: "too_many_punches" };
 
 export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
-  return <ImportDialog kind="punches" onClose={onClose} review={Review} />;
+  return (
+    <ImportDialog kind="punches" onClose={onClose} review={Review}>
+      <ImportList carryOut={(plan) => carryOut(plan, () => undefined)} />
+    </ImportDialog>
+  );
 }
 
 /** Overlapping rows have a preview of their own, so they are not listed as refused. */
@@ -165,7 +170,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     (): Promise<Reading & { read?: PunchFile }> =>
       compare({ impact: true }).then(
         (read) => ({ read, result: unsent(read) }),
-        (error: unknown) => (isConflict(error) ? Promise.reject(new Message(t("buried"))) : asReading(error)),
+        (error: unknown) => (isConflict(error) ? Promise.reject(whyNotUndone(error)) : asReading(error)),
       ),
   );
   // A retry after an interruption sends the same again. A new comparison would differ, because a part is stored by then.

@@ -2,8 +2,9 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { Schemas } from "../lib/api";
+import { Refusal, type Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
+import { Message } from "../lib/form";
 import { dateTime, time } from "../lib/format";
 import { column, t as shared } from "../people/import_texts";
 import { t } from "./import_texts";
@@ -87,9 +88,35 @@ function Lacking({ read: { lacking = [], more_lacking: more = 0 } }: { read: Pun
   );
 }
 
-export function Earlier({ read, mode, set }: { read: PunchFile; mode: Mode; set(mode: Mode): void }): VNode {
+/** Edits carry the offset of their file's zone, so their own digits are the local time. */
+const asShown = (at: string): string => `${at.slice(0, 19)}Z`;
+
+function Edits({ read: { edits = [], impact } }: { read: PunchFile }): VNode | null {
+  if (!edits.length) return null;
+  return (
+    <details class="notice wait" open={edits.length <= 8}>
+      <summary>{t("edits", { n: edits.length })}</summary>
+      {edits.map(({ employee, id, at, corrected_at: corrected = at, removed }) => (
+        <div key={id}>
+          <bdi>{impact?.changes?.find((change) => change.employee === employee)?.name ?? employee}</bdi>: {dateTime(asShown(at), "UTC")}{" "}
+          <b>{removed ? t("removed") : corrected !== at && t("corrected", { time: time(asShown(corrected), "UTC") })}</b>
+        </div>
+      ))}
+    </details>
+  );
+}
+
+/** Puts the node's refusal of an undo into words. Imports are named by the beginning of their ids, as in their list. */
+export function whyNotUndone(error: unknown): unknown {
+  if (!(error instanceof Refusal) || error.code !== "conflict") return error;
+  const ids = error.problem.detail?.match(/\b[0-9a-f]{8}(?=[0-9a-f]{16}\b)/g) ?? [];
+  return new Message(error.problem.field === "undo" ? t("edited", { ids: ids.join(", ") }) : t("buried"));
+}
+
+/** Without set, it offers no choice of the mode. */
+export function Earlier({ read, mode, set }: { read: PunchFile; mode?: Mode; set?(mode: Mode): void }): VNode {
   const offer = (which: "replace" | "undo", applies: unknown): VNode | null =>
-    applies || mode === which ? (
+    set && (applies || mode === which) ? (
       <label class="check">
         <input type="checkbox" checked={mode === which} onChange={(event) => set(event.currentTarget.checked ? which : "add")} />
         {t(which)}
@@ -101,6 +128,7 @@ export function Earlier({ read, mode, set }: { read: PunchFile; mode: Mode; set(
       {read.overlaps && <Overlaps list={read.overlaps} />}
       {corrected.length > 0 && <p class="notice wait">{t("losesCorrection", { rows: corrected.slice(0, 50).join(", ") })}</p>}
       <Lacking read={read} />
+      <Edits read={read} />
       {read.kept && <p class="notice info">{t("kept", { n: read.kept })}</p>}
       {read.unrecorded && <p class="notice wait">{t("unrecorded")}</p>}
       {read.unlabelled && <p class="notice wait">{t("unlabelled")}</p>}
