@@ -316,7 +316,7 @@ func (p *Plan) shareOf(id, employee string) Share {
 	return share
 }
 
-// Parts yields the corrections of some actions, or of all, as the node takes them. The last part of each person in an undo also marks
+// Parts yields the corrections as the node takes them. The last part of each person in an undo also marks
 // the person's record, unless an earlier request about her punches is still waiting.
 func (p *Plan) Parts() iter.Seq[undo.Part] {
 	return func(yield func(undo.Part) bool) {

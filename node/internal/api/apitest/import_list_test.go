@@ -82,7 +82,7 @@ func TestAnImportIsListedAndUndoneWithoutItsFile(t *testing.T) {
 	s.wantImportedHours("anna", 0)
 
 	unknown := strings.Repeat("0", 24)
-	wantSaid(t, s.punchesCommand("undo", unknown), "no import has the id", "exit status 1")
+	wantSaid(t, s.punchesCommand("undo", unknown), "none of the latest imports has the id", "exit status 1")
 	wantSaid(t, s.punchesCommand("undo", ""), "hexadecimal digits", "exit status")
 	Call[object](s, s.Token, "POST /v1/punch-files?undo="+unknown, nil, 404)
 	Call[object](s, s.Token, "POST /v1/punch-files?undo=", nil, 400)
