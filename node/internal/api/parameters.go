@@ -118,7 +118,7 @@ func (p *parameters) flag(name string) bool {
 const maxDates = 62
 
 // repeatable are the parameters that imports repeat for each column, and exports for each team or site.
-var repeatable = []string{"map", "ignore", "means", "teams", "sites"}
+var repeatable = []string{"map", "ignore", "means", "answer", "teams", "sites"}
 
 // span returns the dates that the parameters from and to select. If to is absent, the span ends today, or on from if that
 // is later. If from is absent, the span is seven days long.

@@ -5,7 +5,10 @@ import (
 	"time"
 )
 
-var isPaidBreak = OneOf(list("paid break, break paid, paid breaks, paid break time, paid break minutes, paid break (min), bezahlte pause")...)
+var (
+	isPaidBreak   = OneOf(list("paid break, break paid, paid breaks, paid break time, paid break minutes, paid break (min), bezahlte pause")...)
+	isUnpaidBreak = OneOf(list("unpaid break, unpaid breaks, unpaid break time")...)
+)
 
 // ShiftHours is what the times of a shift give.
 type ShiftHours struct {
@@ -55,6 +58,10 @@ func (t *Totals) bySum(row *Row, h ShiftHours) (s statement, isExplicit bool) {
 	isPaid := row.Means(breakTopic) == meansPaid
 	header := t.reader.Header("break_length")
 	text := field(row, "break_length")
+	if sum := t.unpaidBreak.In(row); sum != "" {
+		header = t.unpaidBreak.Header
+		text = sum
+	}
 	unpaid, stated := parseLength(text, header)
 	isExplicit = stated && saysUnpaid(header)
 	if paid, has := parseLength(t.paidBreak.In(row), t.paidBreak.Header); has && !stated && !t.reader.sorts(breakTopic) {

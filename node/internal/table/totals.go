@@ -20,9 +20,9 @@ type Totals struct {
 	// Defer says that the rows wait for ComparePay and Close.
 	Defer bool
 
-	reader    *Reader
-	lengths   Lengths
-	paidBreak Witness
+	reader                 *Reader
+	lengths                Lengths
+	paidBreak, unpaidBreak Witness
 
 	person, date string
 	day          []statedRow   // the rows of that person and date
@@ -48,6 +48,7 @@ func (r *Reader) Totals(sample Sample) *Totals {
 	t := &Totals{reader: r, lengths: r.Lengths(), deferred: make(map[int]statedRow)}
 	t.lengths.Choose(r, sample)
 	t.paidBreak = cmp.Or(r.Witnesses(isPaidBreak)...)
+	t.unpaidBreak = cmp.Or(r.Witnesses(isUnpaidBreak)...)
 	return t
 }
 

@@ -96,7 +96,7 @@ func ratesOf(employee string) view {
 }
 
 func leaveLeftOn(employee, date string) view {
-	return shown("/v1/employees/"+employee+"/leave-balances?fresh=1&date="+date, "balances.0.remaining")
+	return shown("/v1/employees/"+employee+"/leave-balances?date="+date, "balances.0.remaining")
 }
 
 // doubtShop has Anna and 00123, who work from 08:00 to 16:00 on every day, and no pay rules.
@@ -179,7 +179,7 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			{card + ",Break start,Break end,Break length,Break type,Total paid hours,Unpaid breaks\nanna,<-3>,06:00,19:00,11:00,11:30,30 min,30 min - Unpaid,12.00,1.00", "", "", "12.00"},
 		},
 		"an invalid tap":    {{"工号,打卡时间,是否有效\nanna,<-3> 09:00:00,是\nanna,<-3> 18:00:00,否\nanna,<-3> 19:30:00,是", "", "", "10.50"}},
-		"a tap in doubt":    {{"Employee ID,Time,Tila\nanna,<-3> 09:00,OK\nanna,<-3> 18:00,Hylätty\nanna,<-3> 19:30,OK", "", "unexplained[3] dependent[2 4]", "0.00"}},
+		"a tap in doubt":    {{"Employee ID,Time,Tila\nanna,<-3> 09:00,OK\nanna,<-3> 18:00,Hylätty\nanna,<-3> 19:30,OK", "", "dependent[2 4] unexplained[3]", "0.00"}},
 		"an id in capitals": {{"Employee ID,Name,Date,In,Out\nANNA,Anna Berg,<-3>,08:00,16:00", "", "", "8.00"}},
 		"an unknown id":     {{card + "\nanna,<-3>,08:00,16:00\nanna.b,<-2>,08:00,16:00", "", "unknown_employee[3]", "8.00"}},
 	} {
@@ -260,7 +260,7 @@ func TestABalanceIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 func TestBankedHoursAreImported(t *testing.T) {
 	t.Parallel()
 	s := doubtShop(t)
-	s.given(`PUT /v1/company {"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":1.5}],` + banksHourForHour + `}}`)
+	s.given(s.payRules(-60, twiceAfterTwoHours+","+banksHourForHour))
 	s.followImports(balancesFile, shown("/v1/overtime-bank?employee=anna", "employees.0.balance_seconds"), []importStep{
 		{"工号,假期类型,余额,单位\nanna,调休,16,小时", "date=<0>", "bank_rate[2]", "0"},
 		{"", "date=<0>&answer=bank_rate=2", "", "57600"},
@@ -304,7 +304,8 @@ func TestARateIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := doubtShop(t)
-			s.given(`PUT /v1/company {"workplace":{"jobs":[{"job":"server","name":"Server"}]}}`, `POST /v1/roster/employees {"employee":"anna","jobs":"Server"}`)
+			s.given(`PUT /v1/company {"workplace":{"jobs":[{"job":"server","name":"Server"}]}}`, `POST /v1/roster/employees [{"employee":"anna","jobs":"Server"},{"employee":"olga"}]`)
+			s.Token = s.SessionOf(s.OwnerCode("olga"))
 			s.followImports(ratesFile, ratesOf("anna"), steps)
 		})
 	}

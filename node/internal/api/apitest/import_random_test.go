@@ -306,7 +306,8 @@ func TestRandomLayoutsStoreWhatTheyState(t *testing.T) {
 	for seed := range *layoutSeeds {
 		const seedsPerShop = 10
 		if seed%seedsPerShop == 0 {
-			s = newShop(t)
+			s = newShop(t, "olga")
+			s.Token = s.SessionOf(s.OwnerCode("olga"))
 			s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":30}]}`)
 		}
 		dice := rand.New(rand.NewPCG(uint64(seed), 109))
