@@ -2,18 +2,12 @@
 
 import type { VNode } from "preact";
 import { Field } from "../lib/form";
-import type { Choices, Kind, Reading } from "../people/import_choices";
+import type { ControlProps } from "../people/import_choices";
 import { t } from "./texts";
 
-interface Props extends Reading {
-  kind: Kind;
-  choices: Choices;
-  choose(changes: Partial<Choices>): void;
-}
-
 /** Lets a code such as E stand for times. The node then offers those times among the code's meanings. */
-function Codes({ fault, result, choices, choose }: Props): VNode | null {
-  const question = (fault?.questions ?? result?.file?.questions)?.find(({ topic }) => topic === "rota_cell");
+function Codes({ result, choices, choose }: ControlProps): VNode | null {
+  const question = result?.file?.questions?.find(({ topic }) => topic === "rota_cell");
   const open = question?.values.filter((value) => !value.meaning);
   if (!question || !open?.length) return null;
   const answer = (value: string, input: HTMLInputElement): void => {
@@ -35,7 +29,7 @@ function Codes({ fault, result, choices, choose }: Props): VNode | null {
   );
 }
 
-export function MoveInControls(props: Props): VNode {
+export function MoveInControls(props: ControlProps): VNode {
   const { kind, fault, result, choices, choose } = props;
   const dateLabel = kind === "wages" ? "rateDate" : kind === "shifts" ? "firstDate" : "balanceDate";
   const pick = (input: HTMLInputElement): void => {

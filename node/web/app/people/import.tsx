@@ -13,7 +13,7 @@ import { Effect } from "../settings/effect";
 import { ImpactNote } from "../settings/impact";
 import { type Choices, Controls, fields, type Kind, type Reading } from "./import_choices";
 import { asBadges, badgeWord, hasManyPINs, partWord, storeInSmallParts, wholeOrInParts } from "./import_people";
-import { heading, label, Outcome, Preview, type Result } from "./import_result";
+import { faulty, label, Outcome, Preview, type Result } from "./import_result";
 import { fault, t } from "./import_texts";
 
 export const maxBytes = 4 << 20; // no node takes more
@@ -73,9 +73,6 @@ export function inTurn<T>(send: () => Promise<T>): Promise<T> {
   return next;
 }
 
-/** Lets the node ask about every doubtful column and value. */
-export const askAboutDoubts = { ask: true, ask_values: true };
-
 export function asReading(error: unknown): Reading {
   if (!(error instanceof Refusal) || brokenRule(error.problem)) throw error;
   const { result, fault: cause } = error.problem as Reading;
@@ -84,10 +81,10 @@ export function asReading(error: unknown): Reading {
   return { fault: cause };
 }
 
-export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Reading["fault"]> }): VNode {
+export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Reading["fault"]> }): VNode | null {
+  if (cause.code === "unknown_encoding") return null; // it is asked like a doubt
   const field = label(cause.column ?? (kind === "employees" ? "name" : "date"));
-  const header = heading(cause.candidates?.[0] ?? "");
-  const text = cause.questions ? t("explain", { header }) : fault.maybe(cause.code, { field, value: cause.value ?? "", header });
+  const text = fault.maybe(cause.code, { field, value: cause.value ?? "" });
   return (
     <p role="alert" class={cause.candidates || cause.code === "needs_date" ? "notice info" : "notice bad"}>
       {text ?? fault("unreadable")}
@@ -97,15 +94,22 @@ export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Readi
 
 const stored = (result: Result): { n: number } => ({ n: result.created + result.changed });
 
-const asQuery = (choices: Choices): Params => ({ ...choices, map: Object.entries(choices.map).map((pair) => pair.join("=")) });
+/** Names the button for a file that has nothing new, if confirming it still saves something. */
+export function withoutRows({ held, file }: Result, { answer }: Choices): string | undefined {
+  if (held) return t("hold", { n: held });
+  // An answer that is never remembered still takes the rows that it skips off the checklist.
+  return file?.learned || answer?.length ? t("saveAnswers") : undefined;
+}
+
+export const asQuery = (choices: Choices): Params => ({ ...choices, map: Object.entries(choices.map).map((pair) => pair.join("=")) });
 
 /** A dry run, with the header of the column of badges if a file of people has one. */
 type Trial = Reading & { badges?: string };
 
 /** Asks the node whether a file of people can also be read as a file of badges. */
-async function findBadges({ file: report }: Result, file?: Blob): Promise<string | undefined> {
+async function findBadges({ file: report }: Result, choices: Choices, file?: Blob): Promise<string | undefined> {
   if (!report?.ignored?.length) return undefined;
-  const query = { ...asQuery(asBadges(report)), kind: "badges", dry_run: true };
+  const query = { ...asQuery(asBadges(report, choices)), kind: "badges", dry_run: true };
   const result = await call("post", "/v1/roster/{kind}", query, file).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error;
     return (error.problem as Reading).result;
@@ -123,7 +127,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const post = (more: Params): Promise<Result> => {
-      const query = { ...asQuery(choices), dry_run: dry, impact: dry, ...askAboutDoubts };
+      const query = { ...asQuery(choices), dry_run: dry, impact: dry };
       if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
       if (kind === "wages") return call("post", "/v1/wages/import", query, copy.current);
       if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
@@ -134,7 +138,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   };
   const dryRun = async (): Promise<Trial> => {
     const result = await send(true);
-    return { result, badges: kind === "employees" ? await findBadges(result, copy.current) : undefined };
+    return { result, badges: kind === "employees" ? await findBadges(result, choices, copy.current) : undefined };
   };
   const loaded = useLoad(JSON.stringify(choices), (): Promise<Trial> => inTurn(dryRun).catch(asReading));
   const last = useRef<Trial | undefined>(undefined); // stays on the screen during the next dry run, so that controls keep the focus
@@ -145,14 +149,16 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
     setTimeout(refresh); // once this dialog no longer listens
   };
   const badges = last.current?.badges;
-  const proceed = (result: Result): void => (badges && result.file ? setBadgeStep(asBadges(result.file)) : close());
+  const proceed = (result: Result): void => (badges && result.file ? setBadgeStep(asBadges(result.file, choices, badges)) : close());
   const confirm = async (expected: Result): Promise<void> => {
     const result = await inTurn(() => send(false, expected)).finally(() => setProgress(0));
-    toast(stored(expected).n ? t("done", stored(result)) : t("remembered"));
-    if (result.refused.length === expected.refused.length) return proceed(result);
+    if (stored(result).n) toast(t("done", stored(result)));
+    else if (!result.held) toast(t(result.file?.learned || choices.answer?.length ? "answersSaved" : "nothing"));
+    if (!result.held && faulty(result).length === faulty(expected).length) return proceed(result);
     setDone(result);
     refresh();
   };
+  const submit = (result: Result): string | undefined => (stored(result).n ? t("confirm", stored(result)) : withoutRows(result, choices));
   if (badgeStep)
     return (
       <>
@@ -163,7 +169,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   if (done)
     return (
       <Form submit={word(badges ? "nextStep" : "close")} onSubmit={() => proceed(done)}>
-        <Outcome result={done} />
+        <Outcome result={done} done />
       </Form>
     );
   return (
@@ -181,12 +187,8 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
           {loaded.data &&
             result &&
             !cause &&
-            (stored(result).n || result.file?.learned ? (
-              <Form
-                submit={stored(result).n ? t("confirm", stored(result)) : word("save")}
-                onSubmit={() => confirm(result)}
-                onCancel={onClose}
-              >
+            (submit(result) ? (
+              <Form submit={submit(result)} onSubmit={() => confirm(result)} onCancel={onClose}>
                 <p role="status">{progress > 0 && partWord("progress", { n: progress, total: result.read })}</p>
               </Form>
             ) : (

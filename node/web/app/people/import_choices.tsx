@@ -2,14 +2,12 @@
 
 import type { VNode } from "preact";
 import type { Schemas } from "../lib/api";
-import { useApp } from "../lib/context";
 import { Field } from "../lib/form";
-import { calendarText } from "../settings/calendar-texts";
-import { Questions } from "./import_questions";
+import { Doubts } from "./import_doubts";
 import { heading, label, type Result } from "./import_result";
 import { t } from "./import_texts";
 
-/** The columns offered for each kind of file, the usual ones first. */
+/** The usual columns of each kind of file. The node names the others once it has found the header. */
 export const fields = {
   punches: ["name", "date", "in", "out", "break_length", "break_start", "break_end", "employee", "user", "time", "kind", "entry_type"],
   employees: ["name", "team", "email", "pin", "employee", "first_name", "last_name", "active_from", "active_to"],
@@ -28,12 +26,14 @@ export interface Choices {
   map: Record<string, string>;
   ignore?: string[];
   means?: string[];
+  answer?: string[];
+  encoding?: string;
   sheet?: string;
   date?: string;
   date_order?: string;
   ids_from_names?: boolean;
   rebuild?: boolean;
-  repeat_names?: boolean;
+  repeat_names?: string;
 }
 
 /** The response to a dry run. */
@@ -42,13 +42,13 @@ export interface Reading {
   fault?: Schemas["FileFault"];
 }
 
-interface Props extends Reading {
+export interface ControlProps extends Reading {
   kind: Kind;
   choices: Choices;
   choose(changes: Partial<Choices>): void;
 }
 
-const unset = "\n"; // no header, sheet or date order has this name
+const unset = "\n"; // no header or sheet has this name
 
 export function Select(props: {
   label: string;
@@ -81,24 +81,22 @@ function Check({ text, on, set }: { text: string; on?: boolean; set(on: boolean)
   );
 }
 
-function Columns({ kind, choices, choose, result, fault }: Props): VNode | null {
-  const { workplace } = useApp().company;
-  const posted = kind === "employees" ? [workplace?.sites && "site", workplace?.jobs && "jobs"].flatMap((name) => name ?? []) : [];
+function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode | null {
   const file = result?.file;
   const asked = /column|header/.test(fault?.code ?? "") ? fault?.candidates : undefined;
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
-  if (!headers || fault?.questions) return null;
-  const names = fault?.column
-    ? [fault.column]
-    : [...new Set([...fields[kind], ...posted, ...(file?.columns.map((match) => match.column) ?? [])])];
+  if (!headers) return null;
+  const all = file?.fields ?? fields[kind];
+  const usual = fields[kind].filter((name) => all.includes(name));
+  const further = all.toSorted((a, b) => a.replace(/\D+/, "").localeCompare(b.replace(/\D+/, ""))); // such as in2, after the others
+  const names = fault?.column ? [fault.column] : [...new Set([...usual, ...further])];
   const current = (name: string): string | undefined =>
     choices.map[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
   const pick = (name: string, header: string): void => {
     const others = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
     const ignore = choices.ignore?.filter((other) => other !== header) ?? [];
     const means = choices.means?.filter((answer) => !answer.startsWith(`${header}:`));
-    if (!header && fault?.code === "unused_column") choose({ ignore: [...ignore, ...headers] });
-    else choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
+    choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
   };
   return (
     <details class="import-more" open={Boolean(asked)}>
@@ -122,12 +120,12 @@ function Columns({ kind, choices, choose, result, fault }: Props): VNode | null 
   );
 }
 
-export function Controls(props: Props): VNode {
+export function Controls(props: ControlProps): VNode {
   const { kind, choices, choose, result, fault } = props;
   const sheets = (fault?.code === "ambiguous_sheet" ? fault.candidates : result?.file?.sheets) ?? [];
-  const orders = fault?.code === "ambiguous_date_order" ? fault.candidates : choices.date_order && ["dmy", "mdy", "ymd"];
   const lacksIds =
-    (fault?.code === "missing_column" && fault.column !== "name") || result?.refused.some((line) => line.field === "employee");
+    (fault?.code === "missing_column" && fault.column !== "name") ||
+    result?.refused.some((line) => line.field === "employee" && !line.fault?.held);
   const { employee: _, ...map } = choices.map;
   return (
     <>
@@ -137,30 +135,13 @@ export function Controls(props: Props): VNode {
           value={choices.sheet ?? result?.file?.sheet}
           options={sheets}
           name={String}
-          pick={(sheet) => choose({ sheet, map: {}, ignore: [], means: [] })}
+          pick={(sheet) => choose({ sheet, map: {}, ignore: [], means: [], answer: [] })}
         />
       )}
-      {orders && (
-        <Select
-          label={t("order")}
-          value={choices.date_order}
-          options={orders}
-          name={(order) => t.maybe(order) ?? order}
-          pick={(order) => choose({ date_order: order })}
-        />
-      )}
-      <Questions
-        name={calendarText.maybe}
-        questions={fault?.questions ?? result?.file?.questions}
-        means={choices.means}
-        answer={(means) => choose({ means })}
-      />
+      <Doubts {...props} />
       <Columns {...props} />
       {kind === "employees" && (lacksIds || choices.ids_from_names) && (
         <Check text={t("noIds")} on={choices.ids_from_names} set={(on) => choose({ ids_from_names: on, map })} />
-      )}
-      {(choices.repeat_names || result?.file?.unnamed) && (
-        <Check text={t("repeatNames")} on={choices.repeat_names} set={(on) => choose({ repeat_names: on })} />
       )}
       {(choices.rebuild || result?.refused.some((line) => line.code === "conflict")) && (
         <Check text={t("rebuild")} on={choices.rebuild} set={(rebuild) => choose({ rebuild })} />

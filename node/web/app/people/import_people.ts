@@ -1,9 +1,10 @@
 // What a file of people needs beyond one request: many PINs, and a column of badges.
 
-import { type Params, Refusal } from "../lib/api";
+import { type Params, Refusal, type Schemas } from "../lib/api";
 import { describe, Message } from "../lib/form";
 import { texts } from "../lib/text";
 import type { Choices, Reading } from "./import_choices";
+import { recalled } from "./import_doubts";
 import type { Result } from "./import_result";
 
 export const badgeWord = texts({
@@ -46,13 +47,16 @@ const rowsWithPINs = 20;
 
 type Send = (params: Params) => Promise<Result>;
 
-function sumCauses(list: NonNullable<Result["causes"]>): Result["causes"] {
-  const byCode = new Map<string, (typeof list)[number]>();
+/** Joins the notes or the doubts that several parts have in common. */
+function sumCauses(list: Schemas["ImportDoubt"][]): Schemas["ImportDoubt"][] {
+  const byKey = new Map<string, Schemas["ImportDoubt"]>();
   for (const cause of list) {
-    const known = byCode.get(cause.code);
-    byCode.set(cause.code, known ? { ...known, rows: known.rows + cause.rows, lines: [...known.lines, ...cause.lines] } : cause);
+    const key = JSON.stringify([cause.code, cause.column, cause.answer]);
+    const { rows, hours = 0, days = 0, lines, examples } = byKey.get(key) ?? { rows: 0, lines: [], examples: cause.examples };
+    const stakes = { hours: hours + (cause.hours ?? 0), days: days + (cause.days ?? 0) };
+    byKey.set(key, { ...cause, ...stakes, examples, rows: rows + cause.rows, lines: [...lines, ...cause.lines] });
   }
-  return list.length ? [...byCode.values()] : undefined;
+  return [...byKey.values()];
 }
 
 function sum(a: Result, b: Result): Result {
@@ -64,8 +68,10 @@ function sum(a: Result, b: Result): Result {
     unchanged: a.unchanged + b.unchanged,
     refused: [...a.refused, ...b.refused],
     skipped: [...(a.skipped ?? []), ...(b.skipped ?? [])],
-    warnings: [...(a.warnings ?? []), ...(b.warnings ?? [])],
+    held: (a.held ?? 0) + (b.held ?? 0),
+    doubts: sumCauses([...(a.doubts ?? []), ...(b.doubts ?? [])]),
     causes: sumCauses([...(a.causes ?? []), ...(b.causes ?? [])]),
+    file: a.file && { ...a.file, learned: a.file.learned ?? b.file?.learned },
     impact: a.impact && { ...a.impact, exact: false }, // it covers only the first part
   };
 }
@@ -108,10 +114,13 @@ export async function storeInSmallParts(send: Send, onProgress: (done: number) =
 }
 
 /** Returns the choices that read a file of people as a file of badges. Its dates and status concern employment, so they are left out. */
-export function asBadges({ sheet, columns, questions = [] }: NonNullable<Result["file"]>): Choices {
+export function asBadges(file: Schemas["FileReport"], { encoding = recalled(file, "encoding") }: Choices, badges?: string): Choices {
+  const { sheet, columns, questions = [], ignored = [] } = file;
   const identifying = columns.some(({ column }) => column === "employee") ? ["employee"] : ["name", "first_name", "last_name"];
   const map: Choices["map"] = { employee: "", from: "", to: "", remove: "" };
   for (const { column, header } of columns) if (identifying.includes(column)) map[column] = header;
-  const others = [...columns.filter(({ column }) => !identifying.includes(column)), ...questions];
-  return { sheet, map, ignore: [...new Set(others.map(({ header }) => header))] };
+  const others = [...columns.filter(({ column }) => !identifying.includes(column)), ...questions].map(({ header }) => header);
+  // Once the column of badges is known, the columns that the people did not need would only be asked about again.
+  const ignore = badges ? [...others, ...ignored].filter((header) => header !== badges) : others;
+  return { sheet, encoding, map, ignore: [...new Set(ignore)] };
 }

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import { date, duration } from "../lib/format";
 import { brokenRule } from "../lib/words";
+import { doubtText } from "./import_doubt_texts";
 import { column, fault, t } from "./import_texts";
 import { t as people } from "./texts";
 
@@ -29,14 +30,9 @@ function reason({ code, field = "", fault: cause }: Result["refused"][number], f
   );
 }
 
-function doubt({ field, suggestion: name }: NonNullable<Result["warnings"]>[number], file: Result["file"]): string {
-  if (field === "roles") return people("returns");
-  const text = t.maybe(`warn_${field}`) ?? t(field === "date" ? "check" : "unknown", { field: label(field, file) });
-  return name ? `${text} ${t("suggest", { name })}` : text;
-}
-
 /** Spells out the month, so that a wrong date order shows. */
-const cell = (text: string): string => (/^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? date(text, { dateStyle: "long" }) : text);
+export const cell = (text: string): string =>
+  /^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? date(text, { dateStyle: "long" }) : text;
 
 export function Preview({ file }: { file: Schemas["FileReport"] }): VNode {
   return (
@@ -97,50 +93,82 @@ function RefusedLines({ lines }: { lines: [number, string][] }): VNode | null {
   );
 }
 
-function causeText({ code, examples: [first] }: Cause, file: Result["file"]): string {
+export function stake({ hours, days }: { hours?: number; days?: number }): string {
+  if (hours) return t("hoursAtStake", { hours: duration(hours * 3600) });
+  return days ? t("daysAtStake", { n: days }) : "";
+}
+
+/** Says how many rows a note or a doubt has, and lists them on demand. */
+export function Extent({ cause }: { cause: Cause }): VNode {
+  return (
+    <details>
+      <summary>
+        {t("rowsInAll", { n: cause.rows })} {stake(cause)}
+      </summary>
+      {cause.lines.join(", ")}
+      {cause.rows > cause.lines.length && ", …"}
+    </details>
+  );
+}
+
+function noteText({ code, examples: [first] }: Cause): string {
   const { value = "", message = "" } = first ?? {};
-  const known = t.maybe(`warn_${code}`, { value });
-  if (known) return known;
-  const isOfFile = file?.warnings?.some((warning) => warning.code === code);
-  return isOfFile ? message : doubt({ number: 0, detail: "", field: code, suggestion: value }, file);
+  switch (code) {
+    case "roles":
+      return people("returns");
+    case "date":
+      return t("check", { field: label(code) });
+    case "employee":
+    case "calendar":
+      return t("unknown", { field: value });
+    case "kind":
+      return `${t("unknown", { field: label(code) })} ${value && t("suggest", { name: value })}`;
+    default:
+      return t.maybe(`note_${code}`, { value }) ?? doubtText.maybe(code, { value }) ?? message;
+  }
 }
 
 /** Says each cause once, with the rows that have the most at stake first. */
-function Causes({ causes, file }: { causes: Cause[]; file: Result["file"] }): VNode | null {
+function Notes({ causes }: { causes: Cause[] }): VNode | null {
   if (!causes.length) return null;
   return (
-    <ul class="notice import-lines wait">
-      {causes.map((cause) => {
-        const lines = [...new Set([...cause.examples.map(({ line }) => line), ...cause.lines])];
-        const stake = cause.hours
-          ? t("hoursAtStake", { hours: duration(cause.hours * 3600) })
-          : cause.days && t("daysAtStake", { n: cause.days });
-        return (
-          <li key={cause.code}>
-            <b>{t("line", { n: lines[0] ?? 0 })}</b> {causeText(cause, file)}
-            {cause.rows > 1 && (
-              <details>
-                <summary>
-                  {t("rowsInAll", { n: cause.rows })} {stake || ""}
-                </summary>
-                {lines.join(", ")}
-                {cause.rows > lines.length && ", …"}
-              </details>
-            )}
-          </li>
-        );
-      })}
+    <ul class="notice import-lines info">
+      {causes.map((cause) => (
+        <li key={cause.code}>
+          <b>{t("line", { n: cause.examples[0]?.line ?? 0 })}</b> {noteText(cause)}
+          {cause.rows > 1 && <Extent cause={cause} />}
+        </li>
+      ))}
     </ul>
   );
 }
 
-export function Outcome({ result }: { result: Result }): VNode {
-  const { file, refused, causes = [], skipped = [] } = result;
+/** Returns one fault for each row that is wrong, rather than held back. */
+export function faulty({ refused }: Result): Result["refused"] {
+  const wrong = refused.filter((line) => !line.fault?.held);
+  return [...new Map(wrong.map((line) => [line.number, line])).values()];
+}
+
+interface OutcomeProps {
+  result: Result;
+  /** The import has been carried out. */
+  done?: boolean;
+  /** What is new or unchanged is counted in punches. Everything else is always counted in rows. */
+  inPunches?: boolean;
+}
+
+export function Outcome({ result, done, inPunches }: OutcomeProps): VNode {
+  const { file, causes = [], held = 0 } = result;
+  const refused = faulty(result);
+  const skipped = [...(result.skipped ?? []), ...(file?.skipped ?? []).filter(({ line }) => line > (file?.header_line ?? 0))];
+  const dependent = result.doubts?.find(({ code }) => code === "dependent")?.rows;
+  const newPunches = done ? "createdPunches" : "pendingPunches";
   const counts = [
-    ["created", result.created, "good"],
+    [inPunches ? newPunches : "created", result.created, "good"],
     ["changed", result.changed, "info"],
-    ["unchanged", result.unchanged, ""],
-    ["skipped", skipped.length + (file?.skipped?.length ?? 0), ""],
+    [inPunches ? "unchangedPunches" : "unchanged", result.unchanged, ""],
+    ["skipped", skipped.length, ""],
+    ["held", held, "wait"],
     ["refused", refused.length, "bad"],
   ] as const;
   return (
@@ -155,8 +183,13 @@ export function Outcome({ result }: { result: Result }): VNode {
             ),
         )}
       </p>
+      {held > 0 && (
+        <p class="notice wait">
+          {t(done ? "heldDone" : "heldPreview")} {dependent && t("dependent", { n: dependent })}
+        </p>
+      )}
       <RefusedLines lines={refused.map((line) => [line.number, reason(line, file)])} />
-      <Causes causes={causes} file={file} />
+      <Notes causes={causes} />
       {file?.uncompared && <p class="soft">{t("uncompared", { n: file.uncompared })}</p>}
     </>
   );

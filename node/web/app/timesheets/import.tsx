@@ -8,7 +8,7 @@ import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { askAboutDoubts, asReading, ImportDialog, inTurn, maxBytes, Question } from "../people/import";
+import { asQuery, asReading, ImportDialog, inTurn, maxBytes, Question, withoutRows } from "../people/import";
 import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
@@ -20,7 +20,7 @@ import { t } from "./import_texts";
 type PunchFile = Schemas["PunchFile"];
 type Clock = { source?: string; zone?: string; repeated_hour?: string };
 type Options = Clock & { mode?: Mode };
-type Done = Result & { undecided: boolean; outdated?: boolean };
+type Done = Result & { corrections: number; undecided: boolean; outdated?: boolean };
 
 const batchSize = 500; // fits a request even with long notes
 const mostCorrections = 1000; // in one request
@@ -37,9 +37,10 @@ export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
   );
 }
 
-/** Overlapping rows have a preview of their own, so they are not listed as refused. */
-function unsent({ file, refused, causes }: PunchFile): Result {
-  return { file, causes, refused: refused.filter((line) => line.fault?.code !== "overlap"), read: 0, created: 0, changed: 0, unchanged: 0 };
+/** Returns what importing a file would do. A punch that was taken back earlier is new, because it will count again. */
+function expected({ file, refused, causes, doubts, held, punches, counting = 0 }: PunchFile): Result {
+  const unchanged = Math.min(counting, punches.length); // an undo has no punches
+  return { file, causes, doubts, held, refused, read: 0, created: punches.length - unchanged, changed: 0, unchanged };
 }
 
 const isConflict = (error: unknown): boolean => error instanceof Refusal && error.code === "conflict";
@@ -48,9 +49,9 @@ const steps = ({ punches, corrections = [] }: PunchFile): number => punches.leng
 
 /** Sends the corrections before the punches, so that an interruption never leaves old and new shifts mixed. */
 async function carryOut(read: PunchFile, progress: (settled: number) => void): Promise<Done> {
-  const done: Done = { ...unsent(read), undecided: Boolean(read.undecided) };
+  const done: Done = { ...expected(read), refused: [...read.refused], corrections: 0, undecided: Boolean(read.undecided) };
   progress(0);
-  if (read.file?.learned && read.punches.length) await call("post", "/v1/import-answers", {}, { answers: read.file.learned });
+  if (read.file?.learned) await call("post", "/v1/import-answers", {}, { answers: read.file.learned });
   const changed = await sendParts(read.parts ?? [], done, progress);
   done.outdated = changed.size > 0;
   await record({ ...read, punches: read.punches.filter(({ punch }) => !changed.has(punch.employee ?? "")) }, done, progress);
@@ -70,7 +71,7 @@ async function sendParts(parts: Schemas["ImportPart"][], done: Done, progress: (
     const group = queue.splice(0, count < 0 ? queue.length : count);
     const response = await call("post", "/v1/imports/parts", {}, { parts: group });
     for (const [i, { employee, corrections = [] }] of group.entries()) {
-      if (response.outcomes[i] === "accepted") done.changed += corrections.length;
+      if (response.outcomes[i] === "accepted") done.corrections += corrections.length;
       else if (response.outcomes[i] === "requested") done.undecided = true;
       else changed.add(employee);
       sent += corrections.length;
@@ -80,6 +81,7 @@ async function sendParts(parts: Schemas["ImportPart"][], done: Done, progress: (
   return changed;
 }
 
+/** Sends the punches, and moves those that the node refuses from the new ones to the faults. */
 async function record(read: PunchFile, result: Result, progress: (settled: number) => void): Promise<void> {
   const queue = [...read.punches];
   for (let stalls = 0; queue.length; ) {
@@ -89,11 +91,11 @@ async function record(read: PunchFile, result: Result, progress: (settled: numbe
     const again: typeof batch = []; // such as those beyond one person's rate
     for (const [i, item] of batch.entries()) {
       const answer = results[i];
-      if (answer && "receipt" in answer) result[answer.status === 201 ? "created" : "unchanged"]++;
-      else if (answer?.problem.final) {
+      if (answer && "receipt" in answer) continue;
+      if (answer?.problem.final) {
         const code = answer.problem.code === "conflict" ? "recorded_otherwise" : "row";
-        if (result.refused.at(-1)?.number !== item.line)
-          result.refused.push({ number: item.line, code: "invalid", detail: "", fault: { code, message: "" } });
+        result.created = Math.max(0, result.created - 1);
+        result.refused.push({ number: item.line, code: "invalid", detail: "", fault: { code, message: "" } });
       } else again.push(item);
     }
     queue.push(...again);
@@ -162,14 +164,13 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   const compare = async (more: Params): Promise<PunchFile> => {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
-    const map = Object.entries(choices.map).map((pair) => pair.join("="));
-    return inTurn(() => call("post", "/v1/punch-files", { ...choices, map, ...askAboutDoubts, ...more }, copy.current));
+    return inTurn(() => call("post", "/v1/punch-files", { ...asQuery(choices), ...more }, copy.current));
   };
   const loaded = useLoad(
     JSON.stringify([choices, conflicts]),
     (): Promise<Reading & { read?: PunchFile }> =>
       compare({ impact: true }).then(
-        (read) => ({ read, result: unsent(read) }),
+        (read) => ({ read, result: expected(read) }),
         (error: unknown) => (isConflict(error) ? Promise.reject(whyNotUndone(error)) : asReading(error)),
       ),
   );
@@ -200,10 +201,18 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     setSettled(undefined);
     choose({ mode: "undo" });
   };
+  const submit = (read: PunchFile): string | undefined => {
+    const result = expected(read);
+    if (mode === "undo") return steps(read) ? t("takeBack") : undefined;
+    if (result.created) return t("confirm", { n: result.created });
+    return read.corrections?.length ? shared("saveCorrections") : withoutRows(result, choices);
+  };
   if (done)
     return (
       <Form submit={word("close")} onSubmit={onClose}>
-        <Outcome result={done} />
+        <Outcome result={done} done inPunches />
+        {mode !== "undo" && done.corrections > 0 && <p>{shared("corrections", { n: done.corrections })}</p>}
+        {done.file?.learned && <p>{shared("answersSaved")}</p>}
         {done.undecided ? <p class="notice wait">{t("undecided")}</p> : mode === "undo" && <p>{t("undone")}</p>}
         {mode !== "undo" && done.created > 0 && (
           <button type="button" onClick={undo}>
@@ -223,23 +232,22 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
             </p>
           )}
           {read && read.punches.length > 0 && <Preview file={preview(read, kindOf)} />}
-          {settled === undefined && (
-            <>
-              <Controls kind="punches" result={result} fault={cause} choices={choices} choose={choose} />
-              <ClockControls result={result} fault={cause} clock={choices} set={choose} />
-              {read && <Earlier read={read} mode={mode} set={(next) => choose({ mode: next })} />}
-            </>
-          )}
-          {result && <Outcome result={result} />}
+          {/* The controls are only hidden while the punches are sent, because they know the doubts that are already answered. */}
+          <div class="stack" hidden={settled !== undefined}>
+            <Controls kind="punches" result={result} fault={cause} choices={choices} choose={choose} />
+            <ClockControls result={result} fault={cause} clock={choices} set={choose} />
+            {read && <Earlier read={read} mode={mode} set={(next) => choose({ mode: next })} />}
+          </div>
+          {result && <Outcome result={result} inPunches />}
           <Effect impact={read?.impact} />
           {loaded.data &&
             read &&
-            (steps(read) ? (
-              <Form submit={read.punches.length ? t("confirm", { n: read.punches.length }) : t("takeBack")} onSubmit={() => confirm(read)}>
+            (submit(read) ? (
+              <Form submit={submit(read)} onSubmit={() => confirm(read)}>
                 {settled !== undefined && <progress aria-label={t("open")} value={settled} max={steps(read)} />}
               </Form>
             ) : (
-              !read.overlaps && <p>{shared("nothing")}</p>
+              <p>{shared("nothing")}</p>
             ))}
         </div>
       )}
