@@ -29,6 +29,8 @@ func TestOneFileBringsPeopleWithManyPINsAndTheirBadges(t *testing.T) {
 	p.sees("The badges in “Badge” follow")
 	p.hit("Import 4 rows")
 	p.sees("Now check the badges")
+	p.sees("4 new 98 rows held back")
+	p.answer("Nobody has this ID", "Import them anyway")
 	p.sees("102 new")
 	p.saves("Import 102 rows")
 	for employee, pin := range map[string]string{"e0": "5000", "e99": "5099", "e100": "5100", "e101": "5101"} {

@@ -35,6 +35,7 @@ func (o shanghaiOffice) drop(lines ...string) {
 	file, err := simplifiedchinese.GB18030.NewEncoder().Bytes([]byte(strings.Join(lines, "\r\n") + "\r\n"))
 	o.must(err)
 	o.manager.dropBytes(file)
+	o.manager.answer("哪种编码", "gb18030")
 }
 
 func (o shanghaiOffice) setUp() {
