@@ -98,7 +98,7 @@ func (c *importPunchesCommand) read(ctx context.Context, in *punchImport, conten
 	}
 	file, err := punchfile.Read(ctx, content, in.service, opts)
 	defer file.Close() //nolint:staticcheck // it must be closed after an error too
-	if err == nil && file.IsEmpty() && file.Refused == 0 {
+	if err == nil && file.IsEmpty() && file.Refused == 0 && file.Findings.Doubts() == nil {
 		err = errNoPunches
 	}
 	if err := c.checkRoster(file, withAdvice(err)); err != nil {
@@ -230,7 +230,7 @@ func (in *punchImport) preview(f *punchfile.File) error {
 		show("earliest", f.Earliest)
 		show("latest", f.Latest)
 	}
-	fmt.Fprintf(in.out, "%s: %d readable, %s; dry run, nothing was recorded\n", summaryOf(f), f.Punches.Count(), in.leftOut())
+	fmt.Fprintf(in.out, "%s: %d readable, %s; dry run, nothing was recorded\n", summaryOf(f), f.Punches.Count(), in.leftOut(f))
 	if in.held > 0 {
 		return errHeld
 	}
@@ -364,15 +364,19 @@ func (in *punchImport) refuse(line int, err error) {
 	}
 }
 
-func (in *punchImport) leftOut() string {
-	if in.held == 0 {
-		return fmt.Sprintf("%d refused", in.refused)
+func (in *punchImport) leftOut(f *punchfile.File) string {
+	text := fmt.Sprintf("%d refused", in.refused)
+	if in.held > 0 {
+		text += fmt.Sprintf(", %d held back", in.held)
 	}
-	return fmt.Sprintf("%d refused, %d held back", in.refused, in.held)
+	if f.Skipped > 0 {
+		text += fmt.Sprintf("; %d more lines skipped as answered", f.Skipped)
+	}
+	return text
 }
 
 func (in *punchImport) report(f *punchfile.File) error {
-	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %s\n", summaryOf(f), in.recorded, in.replayed.Count(), in.leftOut())
+	fmt.Fprintf(in.out, "%s: %d recorded, %d replayed, %s\n", summaryOf(f), in.recorded, in.replayed.Count(), in.leftOut(f))
 	if sum := in.recorded + in.replayed.Count() + in.refused + in.held; sum != f.Lines() {
 		return fmt.Errorf("%d lines are settled, %d were read: report this", sum, f.Lines())
 	}

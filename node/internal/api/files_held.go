@@ -46,7 +46,12 @@ func (a *API) listHeldRows(c *call) (reply, error) {
 	// The cursor names a person and a kind, so a page must not end with a document of wages.
 	var page wireHeldPage
 	for {
-		rows, next, err := a.store.HeldPage(c.ctx, c.caller.Company, after, heldPage)
+		var rows []held.Row
+		var next held.Key
+		err := storedFiles{a, c}.atHome(c.ctx, func(_, company string) (err error) {
+			rows, next, err = a.store.HeldPage(c.ctx, company, after, heldPage)
+			return err
+		})
 		if err != nil {
 			return reply{}, readError(err)
 		}

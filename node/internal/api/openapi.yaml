@@ -2274,6 +2274,12 @@ paths:
             The `digest` of the preview that the caller is about to carry out. The response is 409 if the comparison has another
             result now. Otherwise the node stores a record of the import, which a later `undo` needs to leave other imports alone.
           schema: {type: string}
+        - name: undo
+          in: query
+          description: |
+            The id of an import from `GET /v1/imports`, in place of a file and with no other parameter than `impact`. The response has
+            the `parts` that undo it, or is 409 if a later import must be undone first.
+          schema: {type: string}
         - {name: map, in: query, schema: {type: array, items: {type: string}}}
         - {name: ignore, in: query, schema: {type: array, items: {type: string}}}
         - {name: means, in: query, schema: {type: array, items: {type: string}}}
@@ -2294,12 +2300,12 @@ paths:
         - name: mode
           in: query
           description: |
-            With `add`, a timecard that has `overlaps` yields neither punches nor corrections, and those rows are refused.
-            With `replace`, the corrections void the overlapped punches. With `undo`, they void the punches that only this
-            import has, and restore those that it replaced. There are then no punches to send.
+            With `add`, the rows among `overlaps` are held back. With `replace`, the corrections void the earlier shifts of those dates.
+            With `undo`, they void the punches that only this
+            import has, and restore those that it replaced. There are then no punches to send. The response is 409 with the
+            field `undo` if the file has no record, while recorded imports have some of its punches. `detail` then has their ids.
           schema: {type: string, enum: [add, replace, undo], default: add}
       requestBody:
-        required: true
         content:
           application/octet-stream:
             schema: {type: string, format: binary}
@@ -2321,17 +2327,19 @@ paths:
     get:
       operationId: listImports
       tags: [Punches]
-      summary: Read the records of imported files of punches
+      summary: List the imports of punches, or read their records
       description: |
-        The records with punches from `from` to `to`. `punchclock punches import` compares its file with them, and a program that
-        uses `POST /v1/punch-files` does not need them. For operators and managers of the whole company.
+        Without parameters, `imports` has the latest imports, the newest first. With `from` and `to`, `records` has the records with
+        punches of those dates instead. `punchclock punches import` compares its file with them, and a program that uses
+        `POST /v1/punch-files` does not need them. For operators and managers of the whole company.
       parameters:
-        - {name: from, in: query, required: true, schema: {type: string, format: date}}
-        - {name: to, in: query, required: true, schema: {type: string, format: date}}
+        - {name: import, in: query, description: Lists only the import with this id., schema: {type: string}}
+        - {name: from, in: query, schema: {type: string, format: date}}
+        - {name: to, in: query, schema: {type: string, format: date}}
         - {name: after, in: query, description: The member `next` of the page before., schema: {type: string}}
       responses:
         "200":
-          description: A page of records.
+          description: The imports, or a page of records.
           content:
             application/json:
               schema:
@@ -2340,6 +2348,8 @@ paths:
                 properties:
                   records: {type: array, items: {$ref: "#/components/schemas/ImportRecord"}}
                   next: {type: string}
+                  imports: {type: array, items: {$ref: "#/components/schemas/ImportSummary"}}
+                  limit: {type: integer, description: How many imports are listed at most.}
         "400": {$ref: "#/components/responses/Invalid"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -6687,6 +6697,17 @@ components:
         source: {type: string, description: "It ends in `.at.SITE` if a file named the site."}
         job: {type: string}
         corrected_at: {type: string, format: date-time, description: "In an overlap, the time at which a corrected punch counts."}
+    ImportSummary:
+      type: object
+      required: [import, made_at, from, to, people, punches, undone]
+      properties:
+        import: {type: string, description: Its id.}
+        made_at: {type: string, format: date-time, description: "When it was last run, or undone."}
+        from: {type: string, format: date, description: "The date of its first punch, including those that it replaced."}
+        to: {type: string, format: date}
+        people: {type: integer}
+        punches: {type: integer, description: "All that it was to send, including those that were recorded already."}
+        undone: {type: boolean, description: It is undone for all of its people.}
     ImportRecord:
       type: object
       description: What one import has done to the punches under one id. Each list is the base64 of up to 15,000 punch ids of 16 bytes.
@@ -6768,6 +6789,19 @@ components:
           type: array
           description: They void punches as `mode` says, and restore those of the file that an undo or a replacement has voided.
           items: {$ref: "#/components/schemas/NewCorrection"}
+        edits:
+          type: array
+          description: What managers have done to the shifts that the corrections restore. These edits then apply again.
+          items:
+            type: object
+            required: [employee, id, kind, at]
+            properties:
+              employee: {type: string}
+              id: {$ref: "#/components/schemas/PunchID"}
+              kind: {$ref: "#/components/schemas/Kind"}
+              at: {type: string, format: date-time, description: With the offset of the file's zone.}
+              corrected_at: {type: string, format: date-time, description: "The time at which it counts. It equals `at` if only the kind or the job was corrected."}
+              removed: {type: boolean, description: The punch stays void.}
         counting: {type: integer, description: How many of the file's punches are already recorded and not void.}
         undecided: {type: integer, description: How many punches are left alone until a manager decides an earlier request about them.}
         unlabelled: {type: integer, description: "How many shifts were imported without the file's job or site, which `replace` corrects."}

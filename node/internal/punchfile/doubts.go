@@ -158,7 +158,7 @@ func (f *File) checkEarlier(c card, found *undo.Comparison) {
 	}
 	for _, o := range found.Overlaps {
 		switch {
-		case o.Beside && (f.opts.Mode != undo.Replace || f.addsBeside()):
+		case o.Beside && (f.opts.Mode != undo.Replace || f.Findings.Answer(earlierShift(0, 0, "")) != ""):
 			f.Findings.Mark(earlierShift(o.Line, hours[o.Line], "another shift of "+o.Employee+" was imported for that date earlier"))
 		case f.opts.Mode != undo.Replace:
 			mark(table.OverlapsEarlier, o.Line, "it overlaps a different shift of "+o.Employee+" that was imported earlier", replaceChoice...)

@@ -59,6 +59,7 @@ type File struct {
 
 	Punches          Spool
 	Refused          int // including those that are held back
+	Skipped          int // by an answer
 	Held             []held.Row
 	Kinds            map[punch.Kind]int
 	Earliest, Latest terminal.Punch

@@ -165,6 +165,7 @@ func (f *File) leaveOut(line int, day dayKey, cause error, hours float64) {
 	if table.IsSkipping(cause) {
 		f.Report.Skip(line, cause.Error())
 		f.skipped[day] = true
+		f.Skipped++
 		return
 	}
 	f.blocked[day] = cmp.Or(f.blocked[day], line)

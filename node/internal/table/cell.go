@@ -2,6 +2,7 @@ package table
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -69,12 +70,25 @@ func (c *boundColumn) read(r record, dates *dateEvidence) (string, *Error) {
 		}
 		return "", err
 	}
+	if c.Type == Text && !c.FreeText && exponentForm.MatchString(value) {
+		value = withoutExponent(value)
+	}
 	if len(c.values) > 0 {
 		if canonical, ok := c.values[valueKey(value)]; ok {
 			return canonical, nil
 		}
 	}
 	return value, nil
+}
+
+// withoutExponent keeps the number's decimal mark.
+func withoutExponent(text string) string {
+	n, _ := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64) // the pattern has checked it
+	plain := strconv.FormatFloat(n, 'f', -1, 64)
+	if strings.Contains(text, ",") {
+		return strings.Replace(plain, ".", ",", 1)
+	}
+	return plain
 }
 
 func (c *boundColumn) damage(text string, isDate bool) *Error {

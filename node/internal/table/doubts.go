@@ -1,5 +1,7 @@
 package table
 
+import "slices"
+
 // The doubts about how a file is read.
 const (
 	UnknownEncoding    Code = "unknown_encoding"
@@ -22,6 +24,7 @@ const (
 const (
 	ShorterTotal    Code = "other_total" // or one that equals the times without their breaks
 	LongerTotal     Code = "longer_total"
+	OtherPay        Code = "other_pay"
 	NoTimes         Code = "no_times"
 	NotWork         Code = "not_work"
 	Overlap         Code = "overlap"
@@ -118,6 +121,7 @@ var doubts = map[Code]doubt{
 
 	ShorterTotal:    {forLayout, []answer{{Keep, "the times count"}, {ByTotal, "the total counts, and the difference is a break"}}},
 	LongerTotal:     keeping(forLayout, "the times count"),
+	OtherPay:        keeping(forLayout, "the company's rules count"),
 	NoTimes:         {forLayout, []answer{}},
 	NotWork:         keeping(forValue, "it is work"),
 	Overlap:         keeping(never, "record both rows, for a manager to correct"),
@@ -156,4 +160,13 @@ var doubts = map[Code]doubt{
 		{"hourly", "only the hourly rate is paid"}, {"salary", "only the salary is paid"}, {Keep, "the salary is paid, and the hourly rate for overtime"},
 	}},
 	JobRate: {never, []answer{{"job", "it is the new rate of that job too"}, {Keep, "the job keeps its rate"}}},
+}
+
+// remembers reports whether an answer may apply to later files. A remembered Skip would drop rows that nobody has seen, so it is kept
+// only where the doubt itself shows that they are of no use.
+func remembers(code Code, answer string) bool {
+	if answer == Skip {
+		return slices.Contains([]Code{Unnamed, NoTimes, NotWork, UnknownEmployee}, code)
+	}
+	return doubts[code].memory != never
 }

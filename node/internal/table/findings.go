@@ -24,6 +24,8 @@ type Finding struct {
 	IsNote bool `json:"-"`
 	// Column separates the doubts of one code that have different Choices.
 	Column string `json:"-"`
+	// Scale keeps a remembered answer from figures of quite another size than those for which it was given.
+	Scale string `json:"-"`
 	// Choices are the answers that other options than --answer give.
 	Choices []Choice `json:"-"`
 }
@@ -138,10 +140,11 @@ func (d doubt) names() (names []string) {
 
 // memoryKey identifies a doubt among the answers about a layout.
 func (x *Finding) memoryKey() string {
+	key := string(x.Code)
 	if doubts[x.Code].memory == forValue {
-		return strings.TrimSpace(string(x.Code) + " " + printable(x.Value))
+		key += " " + printable(x.Value)
 	}
-	return string(x.Code)
+	return strings.TrimSpace(key + " " + x.Scale)
 }
 
 // Answer returns what the caller or an earlier file has answered to a doubt, or "". It changes nothing, so a decision may call it.
@@ -149,13 +152,14 @@ func (f *Findings) Answer(x Finding) string {
 	if f == nil {
 		return ""
 	}
-	answer := f.given[x.Code]
-	if d := doubts[x.Code]; answer == "" && d.memory != never {
-		if remembered := f.layout.recall("answer", x.memoryKey()); remembered != "" && slices.Contains(d.names(), remembered) {
-			return remembered
-		}
+	if given := f.given[x.Code]; given != "" {
+		return given
 	}
-	return answer
+	if remembered := f.layout.recall("answer", x.memoryKey()); remembered != "" && remembers(x.Code, remembered) &&
+		slices.Contains(doubts[x.Code].names(), remembered) {
+		return remembered
+	}
+	return ""
 }
 
 // Stops reports whether a finding keeps its row from being stored. It changes nothing either.
@@ -210,7 +214,7 @@ func (f *Findings) addNote(x *Finding) {
 
 func (f *Findings) addDoubt(x *Finding) error {
 	answer := f.Answer(*x)
-	if f.given[x.Code] != "" && doubts[x.Code].memory != never {
+	if f.given[x.Code] != "" && remembers(x.Code, answer) {
 		f.learn("answer", x.memoryKey(), answer)
 	}
 	c := add(&f.doubts, x, answer)
@@ -274,7 +278,8 @@ func (f *Findings) Lines(unit string) (lines []string) {
 	}
 	for _, c := range f.Doubts() {
 		if c.Answer != "" {
-			lines = append(lines, fmt.Sprintf("%s: the answer %s applies to %s", c.name(), c.Answer, c.extent()))
+			source := map[bool]string{true: "remembered answer", false: "answer"}[f.given[c.Code] == ""]
+			lines = append(lines, fmt.Sprintf("%s: the %s %s applies to %s", c.name(), source, c.Answer, c.extent()))
 			continue
 		}
 		lines = append(lines, c.describe("doubt", unit)...)

@@ -43,10 +43,11 @@ func (t *Totals) Worked(row *Row, h ShiftHours, fit func(time.Duration) bool) {
 		stated = h.Gross
 	}
 	message := fmt.Sprintf("%s, but the row's times give %s", total.text, clockOf(h.Net))
-	f := Finding{Line: row.Number, Code: ShorterTotal, Value: clockOf(h.Net), Hours: (stated - h.Net).Abs().Hours(), Message: message}
+	f := otherTotal(row.Number, stated, h.Net, message)
 	switch {
 	case t.reader.report.Answer(f) == ByTotal && stated > 0 && fit(stated):
 		t.reader.report.Mark(f)
+		t.fitted[row.Number] = true
 	case total.text == bySum.text: // a real total is compared later, when the whole day is known
 		t.doubt(&statedRow{statement: total, line: row.Number, hours: h.Net, breaks: h.Gross - h.Net}, h.Net, message)
 	}

@@ -28,6 +28,7 @@ type Totals struct {
 	day          []statedRow   // the rows of that person and date
 	earlier      time.Duration // the hours of the person's earlier rows
 	deferred     map[int]statedRow
+	fitted       map[int]bool // the lines whose breaks were changed so that their totals count
 }
 
 // statedRow is a row with its total.
@@ -45,7 +46,7 @@ const maxDeferred = 100_000
 
 // Totals returns the check of a timecard's totals. The sample finds them under an unknown header.
 func (r *Reader) Totals(sample Sample) *Totals {
-	t := &Totals{reader: r, lengths: r.Lengths(), deferred: make(map[int]statedRow)}
+	t := &Totals{reader: r, lengths: r.Lengths(), deferred: make(map[int]statedRow), fitted: make(map[int]bool)}
 	t.lengths.Choose(r, sample)
 	t.paidBreak = cmp.Or(r.Witnesses(isPaidBreak)...)
 	t.unpaidBreak = cmp.Or(r.Witnesses(isUnpaidBreak)...)
@@ -186,11 +187,23 @@ func (t *Totals) compareTimes(row *statedRow, lacksPreview bool) {
 	}
 }
 
+// longestUsualBreak is the largest difference from a total for which one answer settles all later files.
+const longestUsualBreak = 90 * time.Minute
+
+func otherTotal(line int, stated, counted time.Duration, message string) Finding {
+	difference := (stated - counted).Abs()
+	f := Finding{Line: line, Code: ShorterTotal, Value: clockOf(counted), Hours: difference.Hours(), Message: message}
+	if difference > longestUsualBreak {
+		f.Scale = clockOf(difference.Round(time.Hour))
+	}
+	return f
+}
+
 // doubt asks about a row whose total differs from what would count. The total itself can count only if a break accounts for the
 // difference, because no stated time is ever moved. If that answer has been given, Worked has applied it wherever it could.
 func (t *Totals) doubt(row *statedRow, counted time.Duration, message string) {
 	stated := row.nearest(counted)
-	f := Finding{Line: row.line, Code: ShorterTotal, Value: clockOf(counted), Hours: (stated - counted).Abs().Hours(), Message: message}
+	f := otherTotal(row.line, stated, counted, message)
 	isBreak := (0 < stated && stated < row.hours) || (row.breaks > 0 && !row.excludes(row.hours+row.breaks))
 	if !isBreak || t.reader.report.Answer(f) == ByTotal {
 		f.Code = LongerTotal
@@ -256,8 +269,14 @@ func (t *Totals) explainPay(rows []statedRow, day statement, paid time.Duration)
 		return
 	}
 	row := &rows[slices.IndexFunc(rows, func(row statedRow) bool { return row.readings != nil })]
-	t.reader.report.Mark(Finding{Line: row.line, Code: "other_pay", Value: clockOf(paid), Hours: (day.nearest(paid) - paid).Abs().Hours(), Message: fmt.Sprintf(
-		"%s, but the day will pay %s, because the company's rules deduct or round the difference, or let it wait for approval", row.text, clockOf(paid))})
+	f := Found(OtherPay, "%s, but the day will pay %s, because the company's rules deduct or round the difference, or let it wait for approval",
+		row.text, clockOf(paid))
+	f.Line = row.line
+	f.Value = clockOf(paid)
+	f.Hours = (day.nearest(paid) - paid).Abs().Hours()
+	// Whoever has said that the total counts does not expect the rules to deduct a lunch beside the break that was added for it.
+	f.IsNote = !slices.ContainsFunc(rows, func(row statedRow) bool { return t.fitted[row.line] })
+	t.reader.report.Mark(f)
 }
 
 // Close compares the rows that still wait with their times.

@@ -161,6 +161,18 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			{"", "", "", "8.00"},
 			{card + ",Total paid hours\nanna,<-2>,08:00,17:00,8.5\nanna,<-1>,08:00,12:00,5", "", "longer_total[3]", "16.50"},
 		},
+		"a remembered total, and one that no break explains": {
+			{card + ",Total\nanna,<-3>,08:00,17:00,8", "answer=other_total=total", "", "8.00"},
+			{card + ",Total\nanna,<-2>,08:00,17:00,0.8", "", "other_total[2]", "8.00"},
+		},
+		"skipped rows, and next month's": {
+			{card + ",Total\nanna,<-3>,08:00,17:00,8", "answer=other_total=skip", "", "0.00"},
+			{card + ",Total\nanna,<-2>,08:00,17:00,8", "", "other_total[2]", "0.00"},
+		},
+		"a replacement that skips second shifts": {
+			{card + "\nanna,<-3>,06:00,10:00", "", "", "4.00"},
+			{card + "\nanna,<-3>,14:00,15:00", "mode=replace&answer=earlier_shift=skip", "", "4.00"},
+		},
 		"hours without times": {{card + ",Hours\nanna,<-3>,,,8\nanna,<-2>,,,8", "", "no_times[2 3]", "0.00"}},
 		"shifts that may be nobody's": {
 			{"Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-3>,08:00,16:00,\n,<-2>,08:00,16:00,Not assigned\n,<-1>,08:00,16:00,Open", "", "unnamed[3 4 5]", "0.00"},
@@ -191,6 +203,17 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			s.followImports(timecards, paid("anna", "worked_hours"), steps)
 		})
 	}
+}
+
+func TestATotalThatCountsIsNotCutByTheLunchWithoutAQuestion(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.given(strings.Replace(s.payRules(-60, ""), `"pay":{}`, `"deduct_lunch":true`, 1), `POST /v1/roster/schedules?rebuild=1 {"schedule":"daily","effective_from":"<-30>","cycle_start":"<-60>",`+
+		`"cycle":[{"start":"09:00","end":"18:00","lunch":{"start":"12:00","end":"13:00"}}]}`)
+	s.followImports(timecards, paid("anna", "worked_hours"), []importStep{
+		{"Employee ID,Date,In,Out,Total\nanna,<-3>,09:00,18:00,8.75", "answer=other_total=total", "other_pay[2]", "0.00"},
+		{"", "answer=other_total=keep", "", "8.00"},
+	})
 }
 
 func TestAnIDWithoutItsZerosIsNoBadge(t *testing.T) {
@@ -272,7 +295,13 @@ func TestBankedHoursAreImported(t *testing.T) {
 func TestARateIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 	t.Parallel()
 	for name, steps := range map[string][]importStep{
-		"a day": {{"Name,Pay rate,Paid per\nAnna Berg,120.00,Day\nBen Ott,15.00,Hour", "", "unexplained[2]", ""}},
+		"a day": {{"Name,Pay rate,Paid per\nAnna Berg,120.00,Day\nBen Ott,15.00,Hour", "", "unexplained[2] period[2]", ""}},
+		"a remembered period, and an amount of another size": {
+			{"Name,Rate\nAnna Berg,15", "answer=period=hour", "", "15.00"},
+			{"Name,Rate\nAnna Berg,9.50", "date=<5>", "", "15.00, <5> 9.50"},
+			{"Name,Rate\nAnna Berg,52000", "date=<9>", "period[2]", "15.00, <5> 9.50"},
+		},
+		"an exponent and a total": {{"Name,Hourly Rate\nAnna Berg,1.550E+01\nTotal,15.5", "", "", "15.50"}},
 		"a start": {
 			{"Employee ID,Rate Type,Start Date,Rate\nanna,Hourly,<50>,22.00", "", "unused_column[2]", ""},
 			{"", "map=from=Start Date", "", "<50> 22.00"},

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -191,9 +192,8 @@ func perMeant(row *table.Row, topic string) wages.Per {
 	return ""
 }
 
-// ask adds a doubt to a row, and returns its answer. The doubt is remembered by its header, and never quotes an amount.
-func (w *wageImport) ask(row *table.Row, code table.Code, header, message string) string {
-	f := table.Finding{Code: code, Value: header, Message: message}
+// ask adds a doubt to a row, and returns its answer. The company remembers it where managers can read it, so it never quotes an amount.
+func (w *wageImport) ask(row *table.Row, f table.Finding) string {
 	row.Doubts = append(row.Doubts, f)
 	return w.file.Report().Answer(f)
 }
@@ -254,7 +254,7 @@ func (w *wageImport) settleAmounts(row *table.Row, rate *wages.Rate) error {
 		case *rate.Hourly == 0:
 			applies = "salary"
 		case meaning == "" && !slices.ContainsFunc(row.Doubts, func(f table.Finding) bool { return f.Code == table.Unexplained && f.Column == w.file.Header("per") }):
-			applies = w.ask(row, table.TwoRates, "", "the row has both an hourly rate and a salary, and no column says which is paid")
+			applies = w.ask(row, table.Found(table.TwoRates, "the row has both an hourly rate and a salary, and no column says which is paid"))
 		}
 		switch applies {
 		case "hourly":
@@ -283,7 +283,10 @@ func (w *wageImport) readAmount(row *table.Row, column string, ofHeader wages.Pe
 	per := cmp.Or(cell.per, ofHeader, perMeant(row, payTypeTopic), perMeant(row, frequencyTopic))
 	isAsked := slices.ContainsFunc(row.Doubts, func(f table.Finding) bool { return f.Code == table.Unexplained && f.Choices == nil })
 	if header := w.file.Header(column); per == "" && !isAsked && strings.Trim(cell.number, "0.,") != "" {
-		per = wages.Per(w.ask(row, table.NoPeriod, header, fmt.Sprintf("nothing says for which time the amounts under %q are", header)))
+		f := table.Found(table.NoPeriod, "nothing says for which time the amounts under %q are; rates per day or per shift cannot be stored", header)
+		f.Value = header
+		f.Scale = scaleOf(cell.number)
+		per = wages.Per(w.ask(row, f))
 	}
 	amount, err := w.money.read(cell, row.Field("currency"), per)
 	if err != nil {
@@ -300,6 +303,13 @@ func (w *wageImport) readAmount(row *table.Row, column string, ofHeader wages.Pe
 		return fault(badValue, column, text, "is the row's second hourly rate or second salary; leave one of the columns out")
 	}
 	return nil
+}
+
+var cents = regexp.MustCompile(`[.,]\d{0,2}$|\D`)
+
+// scaleOf has a sign for each digit of a whole amount. Amounts below 100 share one scale.
+func scaleOf(number string) string {
+	return strings.Repeat("#", max(2, len(cents.ReplaceAllString(number, ""))))
 }
 
 func describeRate(entries []change.RateEdit) string {

@@ -115,6 +115,9 @@ func (l *loop[T]) run(ctx context.Context) error {
 			return errors.Join(punch.Errorf(punch.TooLarge, "stopped before %s %d, after %d refusals; correct them and import the file again",
 				l.result.Unit, cmp.Or(item.Lines...), len(l.result.Refused)-l.result.Held), l.flush(ctx))
 		}
+		if fault, _ := errors.AsType[*table.Error](item.Err); fault != nil && fault.Code == table.TotalsRow {
+			item = Item[T]{Lines: item.Lines, Err: table.Skipping("the line is a total")}
+		}
 		if item.Err != nil {
 			l.result.Read += len(item.Lines)
 			l.account(&item, roster.Outcome{}, nil)

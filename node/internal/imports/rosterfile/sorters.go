@@ -171,7 +171,7 @@ func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
 // kindSorter asks about the types of leave that the company does not have. A new type is paid, and uses up no allowance.
 func kindSorter(r *table.Reader, v *resolver) table.Sorter {
 	s := table.Sorter{
-		Topic: absenceKindTopic, What: "the type of leave", Column: "kind", Usual: meansOwnKind, Bound: true,
+		Topic: absenceKindTopic, What: "the type of leave (a new type is paid, unless the settings list it as unpaid)", Column: "kind", Usual: meansOwnKind, Bound: true,
 		Meanings: []table.Meaning{{Name: meansOwnKind}, {Name: meansSkip}},
 		Settled:  unlessEnded(r, ""),
 		Applies:  func(*table.Row) bool { return false }, // a line without a type is refused anyway

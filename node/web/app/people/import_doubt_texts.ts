@@ -228,6 +228,13 @@ export const doubtText = texts({
     "الوردية أطول من الحد البالغ {value}، لذا سينقص اليومَ تسجيلُ الخروج.",
     "班次超过 {value} 的上限，当天将缺少下班卡。",
   ],
+  other_pay: [
+    "The company’s rules deduct more than the total allows, so the day would pay {value}.",
+    "Die Regeln der Firma ziehen mehr ab, als die Summe zulässt, daher würde der Tag mit {value} bezahlt.",
+    "Las reglas de la empresa descuentan más de lo que permite el total, así que el día pagaría {value}.",
+    "تخصم قواعد الشركة أكثر مما يسمح به المجموع، لذا سيُحتسب لليوم {value}.",
+    "公司规则扣除的时间超过合计所允许的，当天将计 {value}。",
+  ],
   too_old: [
     "The row is a year old or more. It counts only after a manager has corrected it.",
     "Die Zeile ist mindestens ein Jahr alt. Sie zählt erst, wenn eine Führungskraft sie korrigiert hat.",

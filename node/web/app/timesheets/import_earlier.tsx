@@ -122,19 +122,16 @@ export function Earlier({ read, mode, set }: { read: PunchFile; mode?: Mode; set
         {t(which)}
       </label>
     ) : null;
-  const corrected = read.overlaps?.filter((overlap) => overlap.loses_correction).map((overlap) => overlap.line) ?? [];
   return (
     <>
       {read.overlaps && <Overlaps list={read.overlaps} />}
-      {corrected.length > 0 && <p class="notice wait">{t("losesCorrection", { rows: corrected.slice(0, 50).join(", ") })}</p>}
       <Lacking read={read} />
       <Edits read={read} />
       {read.kept && <p class="notice info">{t("kept", { n: read.kept })}</p>}
       {read.unrecorded && <p class="notice wait">{t("unrecorded")}</p>}
       {read.unlabelled && <p class="notice wait">{t("unlabelled")}</p>}
-      {read.beside_live && <p class="notice wait">{t("besideLive", { rows: read.beside_live.slice(0, 50).join(", ") })}</p>}
       {read.undecided && <p class="notice wait">{t("undecided")}</p>}
-      {offer("replace", read.overlaps ?? read.unlabelled)}
+      {!read.overlaps && offer("replace", read.unlabelled)}
       {offer("undo", read.counting && !read.overlaps)}
     </>
   );

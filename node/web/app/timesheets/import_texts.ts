@@ -54,13 +54,6 @@ export const t = texts({
     "استُوردت بعض الورديات سابقًا دون الوظيفة أو الموقع.",
     "部分班次之前导入时没有岗位或地点。",
   ],
-  besideLive: [
-    "Punches from devices and managers are never replaced. Check the days of these rows, which overlap some: {rows}",
-    "Buchungen von Geräten und Führungskräften werden nie ersetzt. Prüfen Sie die Tage dieser Zeilen, die sich damit überschneiden: {rows}",
-    "Los fichajes de dispositivos y responsables nunca se sustituyen. Revisa los días de estas filas, que se solapan con algunos: {rows}",
-    "لا تُستبدل تسجيلات الأجهزة والمديرين أبدًا. راجع أيام هذه الصفوف المتداخلة معها: {rows}",
-    "设备和主管添加的打卡不会被替换。以下各行与之重叠，请核对相应日期：{rows}",
-  ],
   undecided: [
     "Some corrections concern their author’s own days, so another manager must approve them.",
     "Einige Korrekturen betreffen eigene Tage, deshalb muss eine andere Führungskraft sie genehmigen.",
@@ -69,13 +62,6 @@ export const t = texts({
     "部分更正涉及操作人本人的考勤，须由其他主管审批。",
   ],
   corrected: ["corrected to {time}", "korrigiert auf {time}", "corregido a las {time}", "صُحح إلى {time}", "已更正为 {time}"],
-  losesCorrection: [
-    "Replacing these rows also drops a manager’s correction: {rows}",
-    "Mit diesen Zeilen wird auch die Korrektur einer Führungskraft ersetzt: {rows}",
-    "Al sustituir estas filas se pierde también la corrección de un responsable: {rows}",
-    "استبدال هذه الصفوف يلغي أيضًا تصحيحًا أجراه مدير: {rows}",
-    "替换以下各行会同时取消主管的更正：{rows}",
-  ],
   lacking: [
     "1 shift that was imported earlier is not in this file. It still counts, so remove it if it has moved.|{n} shifts that were imported earlier are not in this file. They still count, so remove any that have moved.",
     "1 früher importierte Schicht fehlt in dieser Datei. Sie zählt weiter; entfernen Sie sie, falls sie verschoben wurde.|{n} früher importierte Schichten fehlen in dieser Datei. Sie zählen weiter; entfernen Sie die verschobenen.",
