@@ -333,7 +333,7 @@ func TestARateIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := doubtShop(t)
-			s.given(`PUT /v1/company {"workplace":{"jobs":[{"job":"server","name":"Server"}]}}`, `POST /v1/roster/employees [{"employee":"anna","jobs":"Server"},{"employee":"olga"}]`)
+			s.given(`PUT /v1/company {"workplace":{"jobs":[{"job":"server","name":"Server"}]}}`, `POST /v1/roster/employees [{"employee":"anna","jobs":"Server"},{"employee":"olga","name":"Olga Roth"}]`)
 			s.Token = s.SessionOf(s.OwnerCode("olga"))
 			s.followImports(ratesFile, ratesOf("anna"), steps)
 		})
