@@ -27,6 +27,8 @@ const (
 	// upgradeBeganSQL finds when the database got the first migration after those of release 0.7.
 	upgradeBeganSQL = `SELECT max(tstamp)::timestamptz FROM goose_db_version WHERE version_id = 40 AND is_applied`
 
+	settingsChangedSQL = `SELECT max(s.changed_at) FROM settings AS s WHERE HERE(s) AND s.effective_from <> ` + recordDate
+
 	// dayVersionsSQL reads all versions of the days that concern the bank, have been adjusted, have changed since $5, or lie on or
 	// after the date $6.
 	dayVersionsSQL = `SELECT t.employee_id, t.kind, t.changed_at, t.document FROM changes AS t
@@ -48,8 +50,10 @@ type unrecorded struct {
 	nextSeq int64 // of the feed, before the search
 
 	users []string // the people who use the bank
-	// suspects are those of them who are in debt, or from whom an open run's adjustment takes hours. The others have further hours that
-	// cover their time off, so no hour is both taken and paid.
+	// rulesChanged says that the settings have changed since the upgrade began, which may have given used hours another ratio.
+	rulesChanged bool
+	// suspects are all of them in that case. Otherwise they are those who are in debt, or from whom an open run's adjustment takes hours.
+	// The others have further hours that cover their time off, so no hour is both taken and paid.
 	suspects []string
 }
 
@@ -64,7 +68,9 @@ func (db *DB) findUnrecorded(run reads, among board.Selection) (u unrecorded, er
 	if err := run(u.read); err != nil {
 		return u, err
 	}
-	u.suspects, err = db.selectBankUsers(run, u.users, among, func(a *bank.Account) bool { return a.MayLackHours() || a.HasOpenWithdrawal() })
+	u.suspects, err = db.selectBankUsers(run, u.users, among, func(a *bank.Account) bool {
+		return u.rulesChanged || a.MayLackHours() || a.HasOpenWithdrawal()
+	})
 	return u, err
 }
 
@@ -81,6 +87,7 @@ func (u *unrecorded) read(ctx context.Context, v *companyView) error {
 	v.queuePeriods(&u.periods)
 	each(v.queue(nextSeqSQL), pgx.RowTo[int64], func(seq *int64) { u.nextSeq = *seq })
 	each(v.tx.Queue(upgradeBeganSQL), pgx.RowTo[time.Time], func(began *time.Time) { u.began = *began })
+	each(v.queue(settingsChangedSQL), pgx.RowTo[time.Time], func(at *time.Time) { u.rulesChanged = at.After(u.began) })
 	into(&u.users, pgx.RowTo[string], v.queue(bankUsersSQL(``)))
 	if err := v.tx.Flush(ctx); err != nil {
 		return err

@@ -99,6 +99,22 @@ func TestUsedHoursOfAnOpenRunAreNotPaidDuringAnUpgrade(t *testing.T) {
 	s.wantBank("in the end", -1)
 }
 
+func TestTheRaiseKeepsTheRatioOfHoursThatWereUsed(t *testing.T) {
+	t.Parallel()
+	s := newShopBeforeTheRaise(t, "ben", "mia", "olga")
+	s.given(s.payRules(-70, twiceAfterTwoHours+","+banksHourForHour))
+	s.enterWork("ben", -10, 6)
+	s.given("absences employee,kind,from,to ben,banked_overtime,<-5>,<-4>") // an hour each
+	s.wantBank("at first", 2)
+
+	// A node of the previous release doubles the ratio of all four hours.
+	insertRows(s, `UPDATE settings SET document = replace(document, '"ratio":1', '"ratio":2'), changed_at = now() WHERE company_id = $1`)
+	s.payAsTheOldRelease(-10)
+	s.wantBank("before the raise", 6)
+	s.raiseAndAwaitCorrection()
+	s.wantBank("after the raise", 4)
+}
+
 func TestTheRaiseSettlesTheUsedHoursThatOpenDaysHaveLost(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia", "olga")
