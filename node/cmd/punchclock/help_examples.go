@@ -46,6 +46,8 @@ var examples = map[string]string{ //nolint:gosec // the examples name files with
 	"link list":            `--token-jwks=links.json`,
 	"link revoke":          `acme carla --token-jwks=links.json`,
 	"punches import":       `attlog.dat --company=acme --source=gate-1 --endpoint=https://clock.example.com --token-file=token`,
+	"punches imports":      `--company=acme --endpoint=https://clock.example.com --token-file=token`,
+	"punches undo":         `53faefbf0fea645f6cbc326b --company=acme --endpoint=https://clock.example.com --token-file=token`,
 	"punches rezone":       `acme --from=2026-11-01`,
 	"source list":          `acme`,
 	"source assign":        `acme gate-1 new-gateway`,

@@ -196,7 +196,10 @@ func (a *API) followPlan(c *call, q *punchFileQuery, file *punchfile.File, plan 
 		return err
 	}
 	put, gone := file.HeldChanges(stored)
-	return cmp.Or(plan.Err(), a.store.SaveHeldRows(c.ctx, c.by(), c.caller.Company, put, gone))
+	if plan.Err() != nil {
+		return plan.Err()
+	}
+	return a.store.SaveHeldRows(c.ctx, c.by(), c.caller.Company, put, gone)
 }
 
 // previewPlan returns what a plan would do to people's hours.
@@ -210,8 +213,10 @@ func (a *API) previewPlan(c *call, plan *punchfile.Plan) (*effect.Impact, error)
 		proposal.Add(&share)
 	}
 	propose(draft, &proposal, c.at)
-	impact, err := a.impact(c, draft)
-	return impact, cmp.Or(err, plan.Err())
+	if plan.Err() != nil {
+		return nil, plan.Err()
+	}
+	return a.impact(c, draft)
 }
 
 // describe fills in the response.

@@ -95,7 +95,8 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	}
 	account := &leave.Account{Company: company, Personal: personal, Entries: d.stored.entriesOf(o.Employee, index)}
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
-	unit := cmp.Or(o.Unit, rule.Unit())
+	ofRule := rule.Unit()
+	unit := cmp.Or(o.Unit, ofRule)
 	if o.Unit == "" && unit == "days" && (habits.hours || d.Answers.Answer(table.Finding{Code: table.NoUnit}) != "") {
 		if d.ask(&outcome, table.NoUnit, "has no unit, and the file has figures that are large for days") == "hours" {
 			unit = "hours"

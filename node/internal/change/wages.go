@@ -102,13 +102,15 @@ func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outc
 		o.Remark(table.JobRate, "would not apply to the job %s, which has the rate %s", job, other.Hourly)
 		if d.Answers.Answer(o.Findings[0]) == "job" {
 			edits = append(edits, RateEdit{Employee: e.Employee, Job: job, From: e.From, Hourly: e.Hourly})
-			o.Err = cmp.Or(o.Err, d.editRate(edits[len(edits)-1]).Err)
+			ofJob := d.editRate(edits[len(edits)-1])
+			o.Err = cmp.Or(o.Err, ofJob.Err)
 		}
 	}
 	for _, begun := range edits {
 		end := RateEdit{Employee: e.Employee, Job: begun.Job, From: e.Until + 1}
 		if e.Until != 0 && d.next.Wages[e.Employee].At(&end.Rate) == nil {
-			o.Err = cmp.Or(o.Err, d.editRate(end).Err)
+			ended := d.editRate(end)
+			o.Err = cmp.Or(o.Err, ended.Err)
 			o.State = cmp.Or(o.State, roster.Changed)
 		}
 	}

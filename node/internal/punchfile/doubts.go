@@ -136,7 +136,8 @@ func (f *File) checkPay(days []summary.PaidDay, long []session) {
 	}
 	f.totals.Close()
 	for _, s := range long {
-		if most := f.longestSession(s.in); !whole[s.line] {
+		if !whole[s.line] {
+			most := f.longestSession(s.in)
 			limit := fmt.Sprintf("%d:%02d", int(most.Hours()), int(most.Minutes())%60)
 			f.Findings.Mark(table.Finding{Line: s.line, Code: table.TooLong, Value: limit, Hours: s.hours(), Message: fmt.Sprintf(
 				"its out comes more than %s after its in, so the day would lack a clock-out; plan such a shift, or raise the company's longest session", limit)})

@@ -50,7 +50,10 @@ func (f *File) Settle(ctx context.Context, source Source, found func(undo.Compar
 		plan.Close()
 		plan, err = f.Compare(ctx, source, func(undo.Comparison) {})
 	}
-	return plan, cmp.Or(err, f.Punches.Err())
+	if err != nil {
+		return plan, err
+	}
+	return plan, f.Punches.Err()
 }
 
 func (f *File) doubtUncompared() {
@@ -83,7 +86,8 @@ func rowsOf(punches []terminal.Punch) iter.Seq[[]terminal.Punch] {
 }
 
 func (f *File) dayOf(p *terminal.Punch) dayKey {
-	return dayKey{p.Employee, attendance.DateOf(p.At.In(cmp.Or(f.Config.Zone, p.At.Location())))}
+	own := p.At.Location()
+	return dayKey{p.Employee, attendance.DateOf(p.At.In(cmp.Or(f.Config.Zone, own)))}
 }
 
 // withhold takes the marked rows out of the file, with the rows whose hours depend on them, and reports whether there were any. In a
@@ -169,7 +173,7 @@ func (f *File) leaveOut(line int, day dayKey, cause error, hours float64) {
 		return
 	}
 	f.blocked[day] = cmp.Or(f.blocked[day], line)
-	if fault, _ := errors.AsType[*table.Error](cause); table.IsHeld(cause) {
+	if fault, _ := errors.AsType[*table.Error](cause); fault != nil && fault.Held {
 		f.Held = append(f.Held, held.Row{Employee: day.employee, Date: day.date, Line: line, Code: string(fault.Code), Hours: hours})
 	}
 	f.Refused++
@@ -196,8 +200,9 @@ func (f *File) refuse(r *terminal.Refusal) {
 // HeldChanges returns how a settled file changes the company's held-back rows.
 func (f *File) HeldChanges(stored []held.Row) (put, gone []held.Row) {
 	ledger := held.Begin("punches", stored)
+	today := attendance.DateOf(f.opts.Latest)
 	for _, row := range f.Held {
-		row.Date = cmp.Or(row.Date, attendance.DateOf(f.opts.Latest))
+		row.Date = cmp.Or(row.Date, today)
 		ledger.Hold(row)
 	}
 	for day := range f.skipped {

@@ -35,7 +35,7 @@ func (s *testStore) leaver() *leaver {
 	r := s.rosterOf(l.company)
 	end := l.date + 10
 	r.imports("employees", fmt.Sprintf("employee;name;active_to;pin\n%s;%s;%s;4711\nben;Ben Ott;;\n", l.id, l.name, end), 2, 0, 0, 0)
-	r.imports("badges", fmt.Sprintf("badge,employee,from,to\n%[1]s,%[2]s,,%[3]s\n%[1]s,ben,%[3]s,\n", l.card, l.id, l.date+1), 2, 0, 0, 0)
+	r.imports("badges", fmt.Sprintf("badge,employee,from,to\n%[1]s,%[2]s,,%[3]s\n%[1]s,ben,%[4]s,\n", l.card, l.id, l.date, l.date+1), 2, 0, 0, 0)
 	r.imports("absences", fmt.Sprintf("employee;date;kind\n%s;%s;sick\n", l.id, l.date+1), 1, 0, 0, 0)
 	r.imports("assignments", fmt.Sprintf("employee;schedule;from\n%s;;%s\n", l.id, l.date), 1, 0, 0, 0)
 	l.first, _ = s.record(l.company, l.id, punch.In, l.at("08:00"))

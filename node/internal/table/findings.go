@@ -178,7 +178,8 @@ func (f *Findings) Judge(findings ...Finding) (verdict error) {
 	}
 	for _, x := range findings {
 		if x.isDoubt() {
-			verdict = cmp.Or(verdict, f.addDoubt(&x))
+			own := f.addDoubt(&x)
+			verdict = cmp.Or(verdict, own)
 		}
 	}
 	for _, x := range findings {

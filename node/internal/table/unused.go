@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -188,7 +187,10 @@ func (h *header) name(index int) string {
 			return position(index)
 		}
 	}
-	return cmp.Or(cell, position(index))
+	if cell == "" {
+		return position(index)
+	}
+	return cell
 }
 
 func (h *header) ignores(index int) bool {

@@ -22,6 +22,7 @@ var Life = []Step{
 	{2, "owner", "GET /v1/imports?from={-2}&to={-2}", ""},
 	{5, "owner", "POST /v1/imports/parts", `{"parts":[{"employee":"mia","from":"{-2}","to":"{-2}","version":"stale","corrections":[
 		{"id":"01900000-0000-7000-8000-000000000001","employee":"mia","op":"void","target":"01900000-0000-7000-8000-000000000000","work_date":"{-2}","reason":"x"}]}]}`},
+	{2, "owner", "GET /v1/imports", ""},
 	{2, "owner", "POST /v1/imports/impact", `{}`},
 	{2, "owner", "GET /v1/imports/taken-ids?ids=100,anna", ""},
 	{4, "owner", "POST /v1/imports/held", `{"hold":[{"kind":"punches","employee":"anna","date":"{-2}","line":2,"code":"unknown_column","hours":8}]}`},
@@ -48,7 +49,7 @@ var Life = []Step{
 
 	{4, "lead", "POST /v1/shifts", `{"changes":[{"employee":"anna","date":"{3}","shift":{"start":"10:00","end":"18:00"}}]}`},
 	{4, "lead", "POST /v1/shifts/copy", `{"employees":["anna","ben"],"week":"{9}"}`},
-	{7, "owner", "POST /v1/shifts/import", "name,{16},{17}\nBen,9-17,OFF"},
+	{8, "owner", "POST /v1/shifts/import", "name,{16},{17}\nBen,9-17,OFF"},
 	{4, "lead", "POST /v1/shifts/pattern", `{"employees":["ben"],"schedule":"day","from":"{3}"}`},
 	{3, "lead", "GET /v1/shifts", ""},
 	{2, "anna", "GET /v1/shifts", ""},
@@ -76,10 +77,10 @@ var Life = []Step{
 
 	{4, "owner", "PUT /v1/leave-allowances", `{"allowances":[{"kind":"vacation","days":25}]}`},
 	{4, "owner", "PUT /v1/employees/anna/leave-allowances", `{"allowances":[{"kind":"vacation","days":28}]}`},
-	{8, "owner", "POST /v1/leave-balances/import?date={-1}", "name,allowance,balance\nBen,26,3"},
+	{9, "owner", "POST /v1/leave-balances/import?date={-1}", "name,balance\nBen,3"},
 	{4, "owner", "POST /v1/wages", `{"changes":[{"employee":"anna","hourly":"14.50"}]}`},
 	{4, "owner", "PUT /v1/wages/options", `{"managers_see_costs":true}`},
-	{9, "owner", "POST /v1/wages/import", "name,hourly rate\nBen,15"},
+	{10, "owner", "POST /v1/wages/import", "name,hourly rate\nBen,15"},
 	{5, "owner", "GET /v1/wages?employee=anna", ""},
 	{1, "owner", "GET /v1/leave-allowances", ""},
 	{1, "owner", "GET /v1/employees/anna/leave-allowances", ""},

@@ -1026,7 +1026,7 @@ components:
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
-        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         more_warnings: {type: integer, description: Notes beyond the list.}
         causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}

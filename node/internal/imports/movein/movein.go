@@ -162,15 +162,18 @@ func itemsOf[T any](r *table.Reader, read func(*table.Row) (T, error), key func(
 	for row := range r.Rows {
 		entry, err := read(row)
 		items = append(items, rosterfile.Item[T]{Lines: []int{row.Number}, Entries: []T{entry}, Err: err, Findings: row.Doubts})
-		if k := key(&entry); err == nil && !slices.ContainsFunc(row.Doubts, r.Report().Stops) {
-			if last[k] != nil {
-				disputes[k] = cmp.Or(disputes[k], disagree(last[k], &entry))
+		k := key(&entry)
+		if err == nil && !slices.ContainsFunc(row.Doubts, r.Report().Stops) {
+			if last[k] != nil && disputes[k] == nil {
+				disputes[k] = disagree(last[k], &entry)
 			}
 			last[k] = &entry
 		}
 	}
 	for i := range items {
-		items[i].Err = cmp.Or(items[i].Err, disputes[key(&items[i].Entries[0])])
+		if items[i].Err == nil {
+			items[i].Err = disputes[key(&items[i].Entries[0])]
+		}
 	}
 	return slices.Values(items)
 }

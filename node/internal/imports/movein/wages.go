@@ -280,9 +280,12 @@ func (w *wageImport) readAmount(row *table.Row, column string, ofHeader wages.Pe
 	if !readable {
 		return fault(badValue, column, text, "must be an amount of money, such as 14.50 or 14,50 €")
 	}
-	per := cmp.Or(cell.per, ofHeader, perMeant(row, payTypeTopic), perMeant(row, frequencyTopic))
+	ofType := perMeant(row, payTypeTopic)
+	ofFrequency := perMeant(row, frequencyTopic)
+	per := cmp.Or(cell.per, ofHeader, ofType, ofFrequency)
 	isAsked := slices.ContainsFunc(row.Doubts, func(f table.Finding) bool { return f.Code == table.Unexplained && f.Choices == nil })
-	if header := w.file.Header(column); per == "" && !isAsked && strings.Trim(cell.number, "0.,") != "" {
+	if per == "" && !isAsked && strings.Trim(cell.number, "0.,") != "" {
+		header := w.file.Header(column)
 		f := table.Found(table.NoPeriod, "nothing says for which time the amounts under %q are; rates per day or per shift cannot be stored", header)
 		f.Value = header
 		f.Scale = scaleOf(cell.number)

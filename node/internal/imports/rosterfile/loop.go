@@ -249,7 +249,7 @@ func (l *loop[T]) account(item *Item[T], o roster.Outcome, plan *change.Plan) {
 		if punch.ValidEmployee(employee) {
 			row.Employee = employee
 		}
-		if doubt, _ := errors.AsType[*table.Error](verdict); table.IsHeld(verdict) {
+		if doubt, _ := errors.AsType[*table.Error](verdict); doubt != nil && doubt.Held {
 			row.Code = string(doubt.Code)
 			l.ledger.Hold(row)
 		} else if item.EmptyLine == 0 && (verdict != nil || fault == nil || table.IsSkipping(fault)) {
@@ -288,9 +288,10 @@ func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 	if cmp.Or(item.Err, o.Err) != nil {
 		all = slices.DeleteFunc(all, func(f table.Finding) bool { return !l.findings.Stops(f) })
 	}
+	first := cmp.Or(item.Lines...)
 	for i := range all {
 		f := &all[i]
-		f.Line = cmp.Or(f.Line, cmp.Or(item.Lines...), item.EmptyLine)
+		f.Line = cmp.Or(f.Line, first, item.EmptyLine)
 		if f.Hours+f.Days == 0 && l.findings.Stops(*f) {
 			f.Hours = item.Hours
 			f.Days = item.Days

@@ -87,7 +87,8 @@ func (v *resolver) resolve(r *row) error {
 	c := resolvedCells{cells: r.cells}
 	var found []table.Finding
 	if r.Field("remove") != "yes" { // A removal takes back what was stored under exactly that id.
-		c.employee, found = v.ids.Match(r.Field("employee"), cmp.Or(r.name, fullName(*r)))
+		name := fullName(*r)
+		c.employee, found = v.ids.Match(r.Field("employee"), cmp.Or(r.name, name))
 	}
 	r.findings = append(r.findings, found...)
 	if found == nil {

@@ -243,9 +243,9 @@ func (c *cardRun) roundTripOnNode(l *cardLayout, stints []stint) {
 
 	c.found(c.shop.Env, "imported")
 	c.enter()
-	file, line := c.file(l, stints), "POST /v1/punch-files"
+	file, line := c.file(l, stints), "POST /v1/punch-files?answer=too_long=keep" // as the live punches are kept
 	if order := l.dateOrder(file); order != "" {
-		line += "?date_order=" + string(order)
+		line += "&date_order=" + string(order)
 	}
 	read := apitest.Call[struct {
 		Punches []struct{ Punch object }

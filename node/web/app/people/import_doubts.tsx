@@ -10,7 +10,7 @@ import { Questions, Values } from "./import_questions";
 import { cell, Extent, heading, label, stake } from "./import_result";
 import { meaning, t } from "./import_texts";
 
-type Doubt = Schemas["ImportDoubt"];
+type Doubt = Schemas["WarningCause"];
 type Choice = NonNullable<Doubt["choices"]>[number];
 
 /** The parameters that apply to a whole file, with the choices to offer when the node names none. */

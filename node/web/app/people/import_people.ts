@@ -48,8 +48,8 @@ const rowsWithPINs = 20;
 type Send = (params: Params) => Promise<Result>;
 
 /** Joins the notes or the doubts that several parts have in common. */
-function sumCauses(list: Schemas["ImportDoubt"][]): Schemas["ImportDoubt"][] {
-  const byKey = new Map<string, Schemas["ImportDoubt"]>();
+function sumCauses(list: Schemas["WarningCause"][]): Schemas["WarningCause"][] {
+  const byKey = new Map<string, Schemas["WarningCause"]>();
   for (const cause of list) {
     const key = JSON.stringify([cause.code, cause.column, cause.answer]);
     const { rows, hours = 0, days = 0, lines, examples } = byKey.get(key) ?? { rows: 0, lines: [], examples: cause.examples };
