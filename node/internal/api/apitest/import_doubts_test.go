@@ -361,3 +361,17 @@ func TestHeldRowsWaitOnTheChecklistUntilTheyAreImported(t *testing.T) {
 	s.importFile(timecards, strings.Replace(card, "WRK", "WK2", 1))
 	s.wantHeld(-45, "1 rows, 8 hours, punches/00123/Ben Ott")
 }
+
+func TestAKeysImportHoldsRowsBackAndRemembersItsAnswers(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.given(`POST /v1/roster/employees {"employee":"olga","name":"Olga Roth"}`)
+	withKey := *s
+	withKey.Token = s.newKey(s.SessionOf(s.OwnerCode("olga")), "manage_people")
+	withKey.importFile(timeOffFile, "employee,date,kind\nanna,<0>,AL")
+	s.wantHeld(0, "1 rows, 0 hours, absences/anna/Anna Berg")
+	withKey.importFile(timeOffFile, "employee,date,kind\nanna,<0>,AL", "means=kind:AL=as:leave")
+	withKey.importFile(timeOffFile, "employee,date,kind\nanna,<-1>,AL")
+	s.wantHeld(0, "0 rows, 0 hours")
+	s.wantView(paid("anna", "absence_hours"), "16.00")
+}
