@@ -63,11 +63,12 @@ func (f *File) checkRows() (long []session) {
 		for _, s := range sessionsOf(punches) {
 			if s.in.Before(latest.out) {
 				f.Findings.Mark(table.Finding{
-					Line: s.line, Code: table.Overlap, Value: strconv.Itoa(latest.line), Hours: min(s.hours(), latest.out.Sub(s.in).Hours()),
-					Message: fmt.Sprintf("its times overlap those of line %d for the same person, so some of the hours would not count", latest.line),
+					Line: s.line, Code: table.Overlap, Value: strconv.Itoa(latest.line), Hours: s.hours(),
+					Message: fmt.Sprintf("its times overlap those of line %d for the same person, so up to all of its hours would not count until a manager corrects the day", latest.line),
 				})
 				f.Findings.Mark(table.Finding{
-					Line: latest.line, Code: table.Overlap, Value: strconv.Itoa(s.line), Message: fmt.Sprintf("its times overlap those of line %d", s.line),
+					Line: latest.line, Code: table.Overlap, Value: strconv.Itoa(s.line), Hours: latest.hours(),
+					Message: fmt.Sprintf("its times overlap those of line %d", s.line),
 				})
 			}
 			if s.out.After(latest.out) {

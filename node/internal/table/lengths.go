@@ -201,7 +201,8 @@ func readLength(text string) (readings []length) {
 		return nil
 	}
 	n, _ := strconv.ParseFloat("0"+p[1]+"."+p[2]+"0", 64)
-	hours := length{time.Duration(n * float64(time.Hour)), rounding}
+	// The total may come from seconds that the times do not show, and is itself rounded to 36 seconds.
+	hours := length{time.Duration(n * float64(time.Hour)), rounding + 18*time.Second}
 	if len(p[2]) == 1 {
 		hours.tolerance = 3 * time.Minute
 	}

@@ -114,7 +114,8 @@ func PunchLacks(has func(string) bool) Lacks {
 	}
 	isHarmless := func(header string) bool {
 		isTime := isTimeOff(header) || mayBeTimeOff(header) || mayBeBreak(header) || mentions(header, list("start, end, from"))
-		return mentions(header, notPunched) || (besideHours(header) && !isTime)
+		datesBreak := has("break_start") && mayBeBreak(header) && mentions(header, list("date")) // a break lies within its shift
+		return datesBreak || mentions(header, notPunched) || (besideHours(header) && !isTime)
 	}
 	if has("kind") { // Each row is a whole punch, so only a label could still say that it is void.
 		return Lacks{Harmless: isHarmless, NoDates: true, NoAmounts: true, NoTimes: true}

@@ -122,7 +122,8 @@ func (r *Reader) examineUnknown(c *candidate, first *Sorter, lacks *Lacks) {
 	if r.isHarmless(c, lacks) {
 		return
 	}
-	isCode := func(cell string) bool { return len(cell) == 1 }
+	sorts := first != nil && c.bySpelling != nil && len(c.kinds) <= fewValues && (len(c.kinds) > 1 || c.rows <= fewRows)
+	hasCodes := sorts && c.mostly(func(cell string) bool { return len(cell) == 1 })
 	var what string
 	var columns []string
 	switch {
@@ -137,12 +138,12 @@ func (r *Reader) examineUnknown(c *candidate, first *Sorter, lacks *Lacks) {
 		what = "dates"
 		columns = lacks.Dates
 	case c.mostly(IsDate):
-	case c.mostly(amountForm.MatchString) && !c.mostly(isCode):
+	case c.mostly(amountForm.MatchString) && !hasCodes:
 		if !lacks.NoAmounts {
 			what = "amounts"
 			columns = lacks.Amounts
 		}
-	case first != nil && c.bySpelling != nil && len(c.kinds) <= fewValues && (len(c.kinds) > 1 || c.rows <= fewRows):
+	case sorts:
 		c.sorter = first
 		c.evidence = byShape
 		columns = lacks.Labels

@@ -173,6 +173,10 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			{card + "\nanna,<-3>,06:00,10:00", "", "", "4.00"},
 			{card + "\nanna,<-3>,14:00,15:00", "mode=replace&answer=earlier_shift=skip", "", "4.00"},
 		},
+		"a total from seconds that the times do not show": {{card + ",Hours\nanna,<-3>,08:00,11:27,3.47", "", "", "3.45"}},
+		"the dates of a break": {
+			{card + ",Break start date,Break start time,Break end date,Break end time\nanna,<-3>,08:00,16:00,<-3>,12:00,<-3>,12:30\nanna,<-2>,08:00,09:00,,,,", "", "", "8.50"},
+		},
 		"hours without times": {{card + ",Hours\nanna,<-3>,,,8\nanna,<-2>,,,8", "", "no_times[2 3]", "0.00"}},
 		"shifts that may be nobody's": {
 			{"Name,Date,In,Out,Note\nAnna Berg,,,,\n,<-3>,08:00,16:00,\n,<-2>,08:00,16:00,Not assigned\n,<-1>,08:00,16:00,Open", "", "unnamed[3 4 5]", "0.00"},
@@ -237,6 +241,15 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"employee,date,kind\nanna,<-3>,No show\nanna,<-2>,Strike\nanna,<-1>,AL", "", "unexplained[2 3 4]", "0.00"},
 			{"", "means=kind:AL=as:leave&means=kind:*=skip", "", "8.00"},
 		},
+		"hours under an unknown heading, always the same": {
+			{"employee,kind,date,Requested (h.)\nanna,leave,<-5>,4\nanna,leave,<-4>,4\nanna,leave,<-3>,4\nanna,leave,<-2>,4\nanna,leave,<-1>,4",
+				"", "unused_column[2 3 4 5 6]", "0.00"},
+			{"", "map=hours=Requested (h.)", "", "20.00"},
+		},
+		"unpaid time off without an unpaid type": {
+			{"employee,kind,date,unpaid\nanna,leave,<-2>,1\nanna,leave,<-1>,0", "means=unpaid:1=unpaid&means=unpaid:0=import",
+				`kind: "unpaid: 1" marks unpaid time off; add an unpaid type of leave in the settings, and give that value this type as its meaning`, "8.00"},
+		},
 		"fewer days than dates": {{"employee,kind,from,to,Days\nanna,leave,<-5>,<-1>,3", "", "days[2]", "0.00"}},
 		"an id in capitals":     {{"employee,kind,from,to\nAnna,leave,<-5>,<-1>", "", "", "40.00"}},
 		"more hours than are planned": {
@@ -250,6 +263,14 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { doubtShop(t).followImports(timeOffFile, paid("anna", "absence_hours"), steps) })
 	}
+}
+
+func TestARotasTotalIncludesItsOvertime(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.followImports("shifts/import", shown("/v1/shifts?employee=anna&fresh=1&from="+s.DateIn(3)+"&to="+s.DateIn(4), "employees.0.days.0.target_seconds"), []importStep{
+		{",<3>,,,,<4>,,,\nName,Start,Finish,Length,O/T,Start,Finish,Length,O/T\nAnna Berg,1000,1730,5.5,1.5,1000,1400,3,1", "answer=other_total=total", "", "25200"},
+	})
 }
 
 func TestABalanceIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {

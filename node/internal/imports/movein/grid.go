@@ -38,11 +38,12 @@ const timesPart = "Shift"
 
 // dayParts are the words that head one of a date's columns.
 var dayParts = map[string]func(string) bool{
-	timesPart: oneOf(headers(startColumn, endColumn, shiftColumn)...),
-	"Break":   oneOf(headers(breakColumn)...),
-	"Job":     oneOf(headers(jobColumn)...),
-	"Site":    oneOf(headers(siteColumn)...),
-	"Hours":   oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
+	timesPart:  oneOf(headers(startColumn, endColumn, shiftColumn)...),
+	"Break":    oneOf(headers(breakColumn)...),
+	"Job":      oneOf(headers(jobColumn)...),
+	"Site":     oneOf(headers(siteColumn)...),
+	"Hours":    oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
+	"Overtime": oneOf(words("overtime, ot, ot hours, überstunden, horas extra, 加班")...),
 }
 
 // splitHeading splits a cell such as "Mon start" into its day and its part, either of which may be empty.

@@ -27,6 +27,7 @@ const (
 	meansSkip     = "skip"
 	meansKind     = "as:" // followed by a type of leave
 	meansOwnKind  = "new_type"
+	meansUnpaid   = "unpaid"
 	meansWorked   = string(attendance.AsFriday)
 )
 
@@ -158,7 +159,7 @@ func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
 	pay := table.Sorter{
 		Topic: absencePayTopic, What: "which absences are paid", Usual: meansImport,
 		Settled:  func(row *table.Row) bool { return mayBeUnpaid(row.Field("kind")) || row.Field("remove") == "yes" },
-		Meanings: []table.Meaning{{Name: meansImport, Words: words("paid, with pay, full pay, bezahlt, retribuido")}, {Name: meansSkip}},
+		Meanings: []table.Meaning{{Name: meansImport, Words: words("paid, with pay, full pay, bezahlt, retribuido")}, {Name: meansUnpaid}, {Name: meansSkip}},
 		Titles:   words("paid, is paid, unpaid, is unpaid, without pay, bezahlt, unbezahlt, retribuido"),
 		Suggest:  when(mayBeUnpaid, table.Unsure),
 	}
@@ -171,8 +172,8 @@ func absenceSorters(r *table.Reader, leaveKinds []string) []table.Sorter {
 // kindSorter asks about the types of leave that the company does not have. A new type is paid, and uses up no allowance.
 func kindSorter(r *table.Reader, v *resolver) table.Sorter {
 	s := table.Sorter{
-		Topic: absenceKindTopic, What: "the type of leave (a new type is paid, unless the settings list it as unpaid)", Column: "kind", Usual: meansOwnKind, Bound: true,
-		Meanings: []table.Meaning{{Name: meansOwnKind}, {Name: meansSkip}},
+		Topic: absenceKindTopic, What: "the type of leave (new_type is paid)", Column: "kind", Usual: meansOwnKind, Bound: true,
+		Meanings: []table.Meaning{{Name: meansOwnKind}, {Name: meansUnpaid}, {Name: meansSkip}},
 		Settled:  unlessEnded(r, ""),
 		Applies:  func(*table.Row) bool { return false }, // a line without a type is refused anyway
 		Know: func(value string) string {

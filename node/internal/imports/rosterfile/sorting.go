@@ -118,7 +118,17 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	if r.Field("remove") == "yes" {
 		return nil
 	}
-	return skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar)
+	if err := skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar); err != nil {
+		return err
+	}
+	// Only its type makes an absence unpaid, and an import does not change the rules.
+	for _, topic := range []string{absenceKindTopic, absencePayTopic} {
+		if meaning, value := line.MeansBy(topic); meaning == meansUnpaid {
+			return &table.Error{Code: "needs_unpaid_type", Column: "kind", Value: value, Message: fmt.Sprintf(
+				"kind: %q marks unpaid time off; add an unpaid type of leave in the settings, and give that value this type as its meaning", value)}
+		}
+	}
+	return nil
 }
 
 func skipMarked(line *table.Row, topics ...string) error {
