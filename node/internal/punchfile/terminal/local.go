@@ -26,39 +26,23 @@ var ErrRepeated = errors.New("the zone has this local time twice")
 // change is right for it, so 02:30 becomes 03:30.
 func instant(local time.Time, zone *time.Location, repeated Repeated) (time.Time, error) {
 	wall := asUTC(local)
-	var found []time.Time
-	offsets := offsetsAround(wall, zone)
-	for _, offset := range offsets {
-		t := wall.Add(-time.Duration(offset) * time.Second)
-		if _, there := t.In(zone).Zone(); there == offset {
-			found = append(found, t)
-		}
+	// A local time is at most 14 hours from UTC, so the offsets of a day before and a day after it are the only candidates.
+	var candidates []time.Time
+	for _, days := range []int{-1, 1} {
+		_, offset := wall.AddDate(0, 0, days).In(zone).Zone()
+		candidates = append(candidates, wall.Add(-time.Duration(offset)*time.Second))
 	}
-	slices.SortFunc(found, time.Time.Compare)
+	found := slices.DeleteFunc(slices.Clone(candidates), func(t time.Time) bool { return !asUTC(t.In(zone)).Equal(wall) })
+
 	switch {
 	case len(found) == 0:
-		return wall.Add(-time.Duration(offsets[0]) * time.Second), nil
-	case len(found) == 1 || repeated == RepeatedFirst:
+		return candidates[0], nil
+	case found[0].Equal(found[len(found)-1]) || repeated == RepeatedFirst:
 		return found[0], nil
 	case repeated == RepeatedSecond:
-		return found[len(found)-1], nil
+		return found[1], nil
 	default:
 		return time.Time{}, fmt.Errorf("%w: it is %s or %s", ErrRepeated,
-			found[0].In(zone).Format(time.RFC3339), found[len(found)-1].In(zone).Format(time.RFC3339))
-	}
-}
-
-// offsetsAround returns the different offsets of the zone within a day of an instant, in the order of time. A local time
-// is at most 14 hours from UTC.
-func offsetsAround(at time.Time, zone *time.Location) (list []int) {
-	for t := at.Add(-24 * time.Hour).In(zone); ; {
-		if _, offset := t.Zone(); !slices.Contains(list, offset) {
-			list = append(list, offset)
-		}
-		_, end := t.ZoneBounds()
-		if end.IsZero() || end.After(at.Add(24*time.Hour)) {
-			return list
-		}
-		t = end
+			found[0].In(zone).Format(time.RFC3339), found[1].In(zone).Format(time.RFC3339))
 	}
 }
