@@ -92,8 +92,6 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 		LoadCompany: func() (table.TimecardCompany, error) { return roster.Company(ctx) },
 		LoadPlan:    func(q table.PlanQuery) (table.PlanPage, error) { return roster.PlannedZones(ctx, q) },
 		LoadTaken:   func(ids []string) (badges, erased []string, err error) { return roster.TakenIDs(ctx, ids) },
-		Dropped:     f.drop,
-		Totals:      f.deferTotals,
 		Undoing:     opts.Mode == undo.Undo,
 	}
 	opts.Table.People = f.People
@@ -106,7 +104,10 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 	f.Report = lines.Report()
 	if f.Report != nil {
 		f.Findings = &f.Report.Findings
+		f.totals = lines.Totals
+		f.totals.Defer = true
 	}
+	lines.Dropped = f.drop
 	if err := f.parse(ctx, lines); err != nil {
 		return f, err
 	}
@@ -115,11 +116,6 @@ func Read(ctx context.Context, content *io.SectionReader, roster Roster, opts Op
 	_, err = io.Copy(hash, f.reread())
 	f.digest = hash.Sum(nil)
 	return f, err
-}
-
-func (f *File) deferTotals(totals *table.Totals) {
-	totals.Defer = true
-	f.totals = totals
 }
 
 // reset forgets the punches, without closing their spools.
@@ -190,9 +186,9 @@ func (f *File) add(p *terminal.Punch) {
 	f.cover(p.At)
 }
 
-func (f *File) drop(line int, employee string, kind punch.Kind, at time.Time) {
-	f.dropped.Add(&terminal.Punch{Line: line, Employee: employee, Kind: kind, At: at})
-	f.cover(at)
+func (f *File) drop(p *terminal.Punch) {
+	f.dropped.Add(p)
+	f.cover(p.At)
 }
 
 func (f *File) cover(at time.Time) {
@@ -249,28 +245,13 @@ type card struct {
 // cardsPerRead is how many punches of a file are compared with one read of what is stored. A route's whole file fits.
 const cardsPerRead = 20_000
 
-// eachGroup visits the cards of all employees, some at a time.
-func (f *File) eachGroup(visit func([]card) error) error {
+// cards yields the cards of all employees.
+func (f *File) cards(yield func(card) bool) {
 	onlyDropped := slices.DeleteFunc(slices.Clone(f.dropped.employees), f.Punches.has)
-	var group []card
-	size := 0
 	for _, employee := range slices.Concat(f.Punches.employees, onlyDropped) {
 		next := card{employee, f.Punches.Of(employee), f.dropped.Of(employee)}
-		if err := errors.Join(f.Punches.Err(), f.dropped.Err()); err != nil {
-			return err
+		if f.Punches.Err() != nil || f.dropped.Err() != nil || !yield(next) {
+			return
 		}
-		size += len(next.punches) + len(next.dropped)
-		if size > cardsPerRead && len(group) > 0 {
-			if err := visit(group); err != nil {
-				return err
-			}
-			group = nil
-			size = len(next.punches) + len(next.dropped)
-		}
-		group = append(group, next)
 	}
-	if len(group) == 0 {
-		return nil
-	}
-	return visit(group)
 }

@@ -126,7 +126,8 @@ const longestCompared = 370 * 24 * time.Hour
 // eachCard visits each card with the punches that are stored around it.
 func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored) error) error {
 	f := p.file
-	return f.eachGroup(func(cards []card) error {
+	size := func(c *card) int { return len(c.punches) + len(c.dropped) }
+	for cards := range undo.Chunks(f.cards, cardsPerRead, cardsPerRead, size) {
 		wanted := make(Days)
 		for _, c := range cards {
 			if p.seeksLacking() {
@@ -151,8 +152,8 @@ func (p *Plan) eachCard(ctx context.Context, visit func(card, []undo.Stored) err
 				return err
 			}
 		}
-		return p.Err()
-	})
+	}
+	return errors.Join(p.Err(), f.dropped.Err())
 }
 
 func (p *Plan) loadVoids(ctx context.Context) error {

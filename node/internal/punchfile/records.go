@@ -26,25 +26,7 @@ const (
 
 // Batches groups records so that each group fits into one request, and the punches that it names into one read.
 func Batches(records iter.Seq[undo.Record]) iter.Seq[[]undo.Record] {
-	return func(yield func([]undo.Record) bool) {
-		var batch []undo.Record
-		ids := 0
-		for r := range records {
-			size := len(r.Punches) + len(r.Replaced)
-			if len(batch) == MaxRecords || (len(batch) > 0 && ids+size > undo.MaxRecordedIDs) {
-				if !yield(batch) {
-					return
-				}
-				batch = nil
-				ids = 0
-			}
-			batch = append(batch, r)
-			ids += size
-		}
-		if len(batch) > 0 {
-			yield(batch)
-		}
-	}
+	return undo.Chunks(records, MaxRecords, undo.MaxRecordedIDs, func(r *undo.Record) int { return len(r.Punches) + len(r.Replaced) })
 }
 
 // Archive stores the records of a company's imports.

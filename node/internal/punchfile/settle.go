@@ -122,7 +122,7 @@ func (f *File) withhold() (changed bool) {
 	}
 	for _, p := range dropped.All() {
 		if !gone[p.Line] {
-			f.drop(p.Line, p.Employee, p.Kind, p.At)
+			f.drop(&p)
 		}
 	}
 	f.Punches.fail(errors.Join(punches.Err(), dropped.Err()))

@@ -96,9 +96,9 @@ type Options struct {
 	Ignore    []string          // headers or positions of columns that are neither read nor asked about
 	Sheet     string            // a sheet's name, or its number from 1
 	DateOrder DateOrder
-	MaxBytes  int64  // 0 means MaxBytes
-	MaxRows   int    // 0 means MaxRows
-	People    People // for a file of punches
+	MaxBytes  int64           // 0 means MaxBytes
+	MaxRows   int             // 0 means MaxRows
+	People    *TimecardPeople // for a file of punches
 
 	Encoding string // of a text file that is not UTF-8 and has no byte order mark
 	// UsualOrder is the order of dates that the file's program is known to write.
@@ -112,12 +112,6 @@ type Options struct {
 	Part int
 	// PartRows makes the parts smaller than RowsPerPart, if it is not zero.
 	PartRows int
-}
-
-// People resolves the names in a file to employee ids, and gives the zone of each person's times.
-type People interface {
-	Find(idOrName string) (id string, err error)
-	Zone(id string) string
 }
 
 func (o Options) validate(s Schema) error {

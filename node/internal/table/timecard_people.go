@@ -2,7 +2,6 @@ package table
 
 import (
 	"cmp"
-	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/text/names"
@@ -37,18 +36,13 @@ func (c *TimecardCompany) On(date attendance.Date) *attendance.Settings {
 	return new(attendance.Settings)
 }
 
-// TimecardPeople implements People. It reads the roster on first use, because importing a terminal's file with a given
-// zone needs neither the roster nor the right to read it.
+// TimecardPeople resolves the names in a file of punches to employee ids, and gives the zone of each person's times. It reads the
+// roster on first use, because importing a terminal's file with a given zone needs neither the roster nor the right to read it.
 type TimecardPeople struct {
 	Load        func() ([]RosterName, error)
 	LoadCompany func() (TimecardCompany, error)
 	LoadPlan    func(PlanQuery) (PlanPage, error) // may be nil
 	LoadTaken   TakenIDs
-	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
-	// import may have recorded them as work.
-	Dropped func(line int, employee string, kind punch.Kind, at time.Time)
-	// Totals, if set, receives the check of a timecard's totals before any row is read, and must close it.
-	Totals func(*Totals)
 	// Undoing says that the file is read to take its import back. Doubtful rows are then read as they are written, because an
 	// earlier release may have recorded them.
 	Undoing bool
@@ -131,9 +125,6 @@ func (p *TimecardPeople) Company() *TimecardCompany {
 	}
 	return p.company
 }
-
-// Zone implements People with the zone that a person has after all known changes.
-func (p *TimecardPeople) Zone(id string) string { return p.zoneOn(id, "", attendance.MaxDate) }
 
 // zoneOn returns the zone in which a person works on a date. An empty site is the one to which she is posted then. As in
 // the fold, a zone of her own applies unless she visits another site.

@@ -86,8 +86,8 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 	if err := checked.Validate(); err != nil {
 		return nil, err
 	}
-	if people, ok := opts.People.(*table.TimecardPeople); ok {
-		opts.Remembered = people.Company().Answers
+	if opts.People != nil {
+		opts.Remembered = opts.People.Company().Answers
 	}
 	t, err := openTable(ctx, file, cfg.Zone == nil, opts)
 	if err == nil && t.Has("user") && !t.userIsName {
@@ -97,7 +97,7 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 		return nil, err
 	}
 	t.isLog = !t.Has("out") && (t.Has("user") || cfg.Source != table.TimecardSource)
-	return &Reader{cfg: cfg, table: t, seen: make(map[punch.ID]int32)}, nil
+	return &Reader{Totals: t.totals, cfg: cfg, table: t, seen: make(map[punch.ID]int32)}, nil
 }
 
 // needsTerminal returns an error if cfg lacks the source or the zone, both of which a file with a terminal's user numbers

@@ -1,9 +1,7 @@
 package terminal
 
 import (
-	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -81,6 +79,12 @@ func (c *Config) Validate() error {
 // Reader reads the punches of a file. To give identical lines different ids, it counts how often it has seen each event,
 // which takes about 40 bytes of memory for each line.
 type Reader struct {
+	// Dropped, if set, receives the ins and outs of a timecard's rows that are time off or left out, because an earlier
+	// import may have recorded them as work.
+	Dropped func(*Punch)
+	// Totals checks the totals of a table. It is nil for an ATTLOG file.
+	Totals *table.Totals
+
 	cfg   Config
 	lines *Lines             // of an ATTLOG file
 	table *punchTable        // of a table
@@ -95,20 +99,13 @@ type Reader struct {
 	outIsBreak bool
 }
 
-// NewReader makes a Reader of a file. A table is read and examined at once, and an ATTLOG file is read line by line.
+// NewReader makes a Reader of an ATTLOG file, which it reads line by line. A table needs Open.
 func NewReader(file io.Reader, cfg Config) (*Reader, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
 	if len(cfg.Columns) == 0 {
 		cfg.Columns = DefaultColumns
-	}
-	if cfg.Format == CSV {
-		content, err := io.ReadAll(io.LimitReader(file, MaxFileBytes+1))
-		if err != nil {
-			return nil, fmt.Errorf("read the file: %w", err)
-		}
-		return Open(context.Background(), io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), cfg, table.Options{})
 	}
 	return &Reader{cfg: cfg, lines: NewLines(file), seen: make(map[punch.ID]int32)}, nil
 }

@@ -58,9 +58,9 @@ type punchTable struct {
 	userIsName  bool // the column user holds names, as in the exports of Toggl and Clockify
 	ownZones    bool // each person's times are in that person's zone
 
-	people      table.People    // may be nil
-	ids         *table.IDs      // may be nil
-	found       []table.Finding // about the person of the last row
+	people      *table.TimecardPeople // may be nil
+	ids         *table.IDs            // may be nil
+	found       []table.Finding       // about the person of the last row
 	name        table.NameWitness
 	withdrawals table.Withdrawals
 	totals      *table.Totals
@@ -127,9 +127,9 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	}}
 	detected := t.Report().DateOrder
 	t.card.DateOrder = cmp.Or(order, detected)
-	if people, ok := t.people.(*table.TimecardPeople); ok {
-		t.card.Undoing = people.Undoing
-		t.ids = people.IDs(t.Reader, "employee")
+	if t.people != nil {
+		t.card.Undoing = t.people.Undoing
+		t.ids = t.people.IDs(t.Reader, "employee")
 	}
 	t.name = t.NameWitness()
 	t.activities = t.Activities()
@@ -138,9 +138,6 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 	}
 	t.survey(ctx)
 	t.totals = t.Totals(t.card.Sample)
-	if people, ok := t.people.(*table.TimecardPeople); ok && people.Totals != nil {
-		people.Totals(t.totals)
-	}
 
 	if err := ctx.Err(); err != nil {
 		return err
@@ -160,8 +157,8 @@ func (t *punchTable) examine(ctx context.Context, order table.DateOrder) error {
 // sort reads or asks about the columns that give a row's type, job or site.
 func (t *punchTable) sort(ctx context.Context) error {
 	company := new(table.TimecardCompany)
-	if people, known := t.people.(*table.TimecardPeople); known {
-		company = people.Company()
+	if t.people != nil {
+		company = t.people.Company()
 	}
 	sorters := company.Sorters()
 	if t.Has("kind") {

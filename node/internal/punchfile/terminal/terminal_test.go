@@ -29,10 +29,17 @@ func berlin(tb testing.TB) Config {
 	return Config{Format: ATTLOG, Company: "acme", Source: "CJ9H194460043", Zone: mustZone(tb, "Europe/Berlin"), Repeated: RepeatedRefuse}
 }
 
+func readerOf(tb testing.TB, text string, cfg Config) (*Reader, error) {
+	if cfg.Format == CSV {
+		return Open(tb.Context(), fileOf(text), cfg, table.Options{})
+	}
+	return NewReader(strings.NewReader(text), cfg)
+}
+
 // mustRead returns the punches and the refusals of a file. Together they are the lines of the file.
 func mustRead(tb testing.TB, text string, cfg Config) (punches []Punch, refused []*Refusal) {
 	tb.Helper()
-	r, err := NewReader(strings.NewReader(text), cfg)
+	r, err := readerOf(tb, text, cfg)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -269,7 +276,7 @@ func TestCSV(t *testing.T) {
 		t.Errorf("%+v, want the user of the terminal", users[0])
 	}
 	for _, header := range []string{"time,kind\n", "user,employee,time,kind\n", "Employee,Employee ID,time,kind\n", "user,user,time,kind\n"} {
-		if _, err := NewReader(strings.NewReader(header+"x"), cfg); err == nil || !strings.HasPrefix(err.Error(), "line 1: ") {
+		if _, err := readerOf(t, header+"x", cfg); err == nil || !strings.HasPrefix(err.Error(), "line 1: ") {
 			t.Errorf("header %q: %v, want an error of line 1", header, err)
 		}
 	}
@@ -319,7 +326,7 @@ func fuzz(f *testing.F, format Format) {
 	zone := mustZone(f, "Europe/Berlin")
 	f.Fuzz(func(t *testing.T, text string) {
 		cfg := Config{Format: format, Company: "acme", Source: "gate", Zone: zone, Repeated: RepeatedRefuse}
-		r, err := NewReader(strings.NewReader(text), cfg)
+		r, err := readerOf(t, text, cfg)
 		if err != nil && format == CSV {
 			return // no header
 		}

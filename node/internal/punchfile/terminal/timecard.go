@@ -74,11 +74,10 @@ func stamped(in record, stamps []table.TimecardStamp, rowNote string) (list []re
 	return list
 }
 
-// reportDropped calls table.TimecardPeople.Dropped for a row that has made no punches. A row whose person or times cannot
+// reportDropped calls Dropped for a row that has made no punches. A row whose person or times cannot
 // be read is passed over, because it is not imported anyway.
 func (r *Reader) reportDropped(row *table.Row) (reported bool) {
-	people, ok := r.table.people.(*table.TimecardPeople)
-	if !ok || people.Dropped == nil || !r.table.Has("out") {
+	if r.Dropped == nil || !r.table.Has("out") {
 		return false
 	}
 	// A reader of its own keeps this row from advancing the counters in the ids of later rows.
@@ -91,7 +90,7 @@ func (r *Reader) reportDropped(row *table.Row) (reported bool) {
 		return false
 	}
 	for _, p := range punches {
-		people.Dropped(p.Line, p.Employee, p.Kind, p.At)
+		r.Dropped(&p)
 	}
 	return len(punches) > 0
 }
@@ -177,8 +176,8 @@ func (t *punchTable) person(row *table.Row) (in record, err error) {
 	default:
 		in.employee, err = t.find(name, "")
 	}
-	if people, ok := t.people.(*table.TimecardPeople); ok && err == nil {
-		err = people.CheckName(in.employee, t.name.In(row))
+	if t.people != nil && err == nil {
+		err = t.people.CheckName(in.employee, t.name.In(row))
 	}
 	if err == nil && in.user == "" && t.found == nil && !t.isLog {
 		if err = t.ids.CheckErased(in.employee); err == nil {
@@ -193,12 +192,8 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 	in.job = row.Means(table.TimecardJob)
 	in.site = row.Means(table.TimecardSite)
 	name := row.Field("zone")
-	switch dated, ok := t.people.(*table.TimecardPeople); {
-	case name != "" || !t.ownZones:
-	case ok:
-		name = dated.ZoneAt(in.employee, in.site, in.clock.shown)
-	default:
-		name = t.people.Zone(in.employee)
+	if name == "" && t.ownZones {
+		name = t.people.ZoneAt(in.employee, in.site, in.clock.shown)
 	}
 	if name != "" {
 		if in.zone, err = zone.Load(name); err != nil {

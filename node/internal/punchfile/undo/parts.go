@@ -138,19 +138,24 @@ func (c *Correction) Entry() correction.Entry {
 
 // Groups yields parts in groups of at most size parts and size corrections, or alone if they have more.
 func Groups(parts iter.Seq[Part], size int) iter.Seq[[]Part] {
-	return func(yield func([]Part) bool) {
-		var group []Part
-		corrections := 0
-		for part := range parts {
-			if len(group) > 0 && (len(group) == size || corrections+len(part.Corrections) > size) {
+	return Chunks(parts, size, size, func(p *Part) int { return len(p.Corrections) })
+}
+
+// Chunks yields items in groups of at most count items, whose weights add up to at most limit. A heavier item is yielded alone.
+func Chunks[T any](items iter.Seq[T], count, limit int, weight func(*T) int) iter.Seq[[]T] {
+	return func(yield func([]T) bool) {
+		var group []T
+		total := 0
+		for item := range items {
+			if len(group) > 0 && (len(group) == count || total+weight(&item) > limit) {
 				if !yield(group) {
 					return
 				}
 				group = nil
-				corrections = 0
+				total = 0
 			}
-			group = append(group, part)
-			corrections += len(part.Corrections)
+			group = append(group, item)
+			total += weight(&item)
 		}
 		if len(group) > 0 {
 			yield(group)
