@@ -136,8 +136,3 @@ func (c *boundColumn) readDate(text string, dates *dateEvidence) (string, *Error
 	}
 	return strings.TrimSpace(date + " " + m.clock), nil
 }
-
-var minusAfter = regexp.MustCompile(`^([\d.,:]+) ?[-−]$|^\(([\d.,:]+)\)$`)
-
-// SignFirst rewrites a negative number as SAP and DATEV write it, or in an accountant's brackets, with a leading minus.
-func SignFirst(text string) string { return minusAfter.ReplaceAllString(PlainDigits(text), "-$1$2") }

@@ -55,6 +55,3 @@ func (p PartialDate) Fits(date time.Time) bool {
 	}
 	return slices.ContainsFunc([][]int{nil, {day}, {day, month}, {month, day}}, func(n []int) bool { return slices.Equal(n, p.Numbers) })
 }
-
-// BreakLength reads the length of a break as a timecard would, given its cell and the column's header.
-func BreakLength(text, header string) (time.Duration, bool) { return parseLength(text, header) }

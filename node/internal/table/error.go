@@ -69,6 +69,12 @@ func errorf(code Code, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...)}
 }
 
+// Fault returns the refusal of a row because of its value in a column.
+func Fault(code Code, column, value string, reason any) error {
+	value = fmt.Sprintf("%.100s", value)
+	return &Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %v", column, value, reason)}
+}
+
 func (e *Error) at(line int) *Error {
 	e.Line = line
 	return e

@@ -85,7 +85,7 @@ func (m *IDs) CheckErased(id string) error {
 	if m == nil || !m.erased[id] {
 		return nil
 	}
-	return fault(UnknownPerson, "employee", id, "belonged to a person who was erased")
+	return Fault(UnknownPerson, "employee", id, "belonged to a person who was erased")
 }
 
 // Unknown returns a doubt if the punches under an id would count for nobody. A company without a roster knows people only by their ids.

@@ -63,9 +63,9 @@ func (t *Totals) bySum(row *Row, h ShiftHours) (s statement, isExplicit bool) {
 		header = t.unpaidBreak.Header
 		text = sum
 	}
-	unpaid, stated := parseLength(text, header)
+	unpaid, stated := BreakLength(text, header)
 	isExplicit = stated && saysUnpaid(header)
-	if paid, has := parseLength(t.paidBreak.In(row), t.paidBreak.Header); has && !stated && !t.reader.sorts(breakTopic) {
+	if paid, has := BreakLength(t.paidBreak.In(row), t.paidBreak.Header); has && !stated && !t.reader.sorts(breakTopic) {
 		header = t.paidBreak.Header
 		text = t.paidBreak.In(row)
 		unpaid = max(0, h.Gross-h.Net-paid)

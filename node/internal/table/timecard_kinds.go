@@ -201,7 +201,7 @@ func LeftOut(row *Row) bool { return row.Means(TimecardType) == meansSkip }
 func CheckWork(row *Row) error {
 	meaning, value := row.MeansBy(TimecardType)
 	if meaning == meansTimeOff || meaning == meansBreak {
-		return fault(BadShift, "entry_type", value, "is not work; enter it as an absence, or as a break in the row of its shift")
+		return Fault(BadShift, "entry_type", value, "is not work; enter it as an absence, or as a break in the row of its shift")
 	}
 	return nil
 }

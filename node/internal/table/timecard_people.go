@@ -85,11 +85,11 @@ func (p *TimecardPeople) tryLoad() {
 func (p *TimecardPeople) Find(idOrName string) (string, error) {
 	p.load()
 	if p.Err != nil {
-		return "", fault(UnknownPerson, "name", idOrName, "cannot be looked up, because the roster cannot be read")
+		return "", Fault(UnknownPerson, "name", idOrName, "cannot be looked up, because the roster cannot be read")
 	}
 	id, err := p.index.Find(idOrName)
 	if err != nil {
-		return "", fault(UnknownPerson, "name", idOrName, err.Error())
+		return "", Fault(UnknownPerson, "name", idOrName, err.Error())
 	}
 	return id, nil
 }

@@ -2,7 +2,6 @@ package table
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -62,11 +61,6 @@ func field(row *Row, column string) string {
 		return ""
 	}
 	return text
-}
-
-func fault(code Code, column, value, reason string) error {
-	value = fmt.Sprintf("%.100s", value)
-	return &Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %s", column, value, reason)}
 }
 
 // IsBreakOnly reports whether a row has a break, but no in or out.
@@ -151,7 +145,7 @@ func (r *TimecardReader) CheckDate(row *Row) error {
 	if pause := in.AddDate(0, 0, 1).Sub(out); in.YearDay() != r.before[0].Shown.YearDay() || pause < 0 || pause > longestPause {
 		return nil
 	}
-	return fault(BadShift, "in", in.Format(time.DateTime), "may continue the night of the row above; give it the next date, or put it before that row")
+	return Fault(BadShift, "in", in.Format(time.DateTime), "may continue the night of the row above; give it the next date, or put it before that row")
 }
 
 func (r *TimecardReader) pairs(row *Row) (stamps []TimecardStamp, err error) {
@@ -196,7 +190,7 @@ func (r *TimecardReader) breaks(row *Row) (stamps []TimecardStamp, err error) {
 			continue
 		}
 		if len(r.shift) == 0 {
-			return nil, fault(BadShift, start, row.Field(start), "belongs to no shift")
+			return nil, Fault(BadShift, start, row.Field(start), "belongs to no shift")
 		}
 		before := r.shift[:1]
 		last := r.shift[len(r.shift)-1]
@@ -209,7 +203,7 @@ func (r *TimecardReader) breaks(row *Row) (stamps []TimecardStamp, err error) {
 			if err != nil {
 				return nil, err
 			} else if last.Kind == punch.Out && s.since(last) > 0 {
-				return nil, fault(BadShift, column, row.Field(column), "lies outside the shift")
+				return nil, Fault(BadShift, column, row.Field(column), "lies outside the shift")
 			}
 			s.Kind = kind
 			stamps = append(stamps, s)
@@ -222,9 +216,9 @@ func (r *TimecardReader) breaks(row *Row) (stamps []TimecardStamp, err error) {
 // placeBreak makes punches in the middle of the shift for a break of which only the length is known. Without them the
 // break would be paid.
 func (r *TimecardReader) placeBreak(text string) ([]TimecardStamp, error) {
-	length, ok := parseLength(cmp.Or(text, "0"), r.LengthHeader)
+	length, ok := BreakLength(cmp.Or(text, "0"), r.LengthHeader)
 	if !ok {
-		return nil, fault(BadShift, "break_length", text, "must be a length such as 0:30 or 30 min")
+		return nil, Fault(BadShift, "break_length", text, "must be a length such as 0:30 or 30 min")
 	}
 	var gaps time.Duration
 	for i, s := range r.shift {
@@ -240,9 +234,9 @@ func (r *TimecardReader) placeBreak(text string) ([]TimecardStamp, error) {
 	case length == 0 || (length-gaps).Abs() < time.Minute:
 		return nil, nil
 	case gaps > 0:
-		return nil, fault(BadShift, "break_length", text, "differs from the time between the outs and ins of the row")
+		return nil, Fault(BadShift, "break_length", text, "differs from the time between the outs and ins of the row")
 	case rest <= 0:
-		return nil, fault(BadShift, "break_length", text, "must be shorter than the shift")
+		return nil, Fault(BadShift, "break_length", text, "must be shorter than the shift")
 	}
 	start := in.Shown.Add((rest / 2).Truncate(time.Minute))
 	return []TimecardStamp{
@@ -257,9 +251,9 @@ var (
 	hoursHeader  = regexp.MustCompile(`(?i)hour|hora|stunde|小时|\b(h|hrs|std)\b`)
 )
 
-// parseLength reads the length of a break. A number without a unit in the cell or header is hours up to 2, and
+// BreakLength reads the length of a break. A number without a unit in the cell or header is hours up to 2, and
 // minutes from 5. In between, it is hours only if it has decimals.
-func parseLength(text, header string) (time.Duration, bool) {
+func BreakLength(text, header string) (time.Duration, bool) {
 	if p := clockLength.FindStringSubmatch(text); p != nil {
 		length, err := time.ParseDuration(p[1] + "h" + p[2] + "m0" + p[3] + "s")
 		return length, err == nil

@@ -91,19 +91,19 @@ func (r *TimecardReader) stamp(row *Row, column, date string, before []TimecardS
 	}
 	switch {
 	case err != nil:
-		return s, fault(BadDate, column, strings.TrimSpace(date+" "+text), "must be a date and a time of day, such as 2026-11-28 08:51")
+		return s, Fault(BadDate, column, strings.TrimSpace(date+" "+text), "must be a date and a time of day, such as 2026-11-28 08:51")
 	case len(before) > 0 && s.Exact != last.Exact:
-		return s, fault(BadShift, column, text, "must have an offset if, and only if, the other times of the row have one")
+		return s, Fault(BadShift, column, text, "must have an offset if, and only if, the other times of the row have one")
 	case inferred && strings.HasPrefix(column, "out") && s.since(last) == 0:
-		return s, fault(BadShift, column, text, "could end a shift of 0 or of 24 hours; add its date")
+		return s, Fault(BadShift, column, text, "could end a shift of 0 or of 24 hours; add its date")
 	case s.since(last) >= 0:
 		return s, nil
 	}
 	if s.Shown = s.Shown.AddDate(0, 0, 1); !inferred || s.Shown.Sub(last.Shown) > longestNight {
-		return s, fault(BadShift, column, text, "is earlier than the time before it; correct it, or give it the right date")
+		return s, Fault(BadShift, column, text, "is earlier than the time before it; correct it, or give it the right date")
 	}
 	if !r.Undoing && r.mayLackPM(column, s.Shown, last.Shown) {
-		return s, fault(BadShift, column, text, "could be in the afternoon or in the next night; add pm, or give it its date")
+		return s, Fault(BadShift, column, text, "could be in the afternoon or in the next night; add pm, or give it its date")
 	}
 	return s, nil
 }

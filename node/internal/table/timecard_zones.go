@@ -52,7 +52,7 @@ func LabelledInstant(shown time.Time, label string, zone *time.Location) (time.T
 		doubtful = doubtful || name == label
 	}
 	if doubtful && label != "UTC" {
-		return time.Time{}, fault(BadShift, "zone", label, "is not the time of "+zone.String()+" on that date; name the file's zone with --zone")
+		return time.Time{}, Fault(BadShift, "zone", label, "is not the time of "+zone.String()+" on that date; name the file's zone with --zone")
 	}
 	return shown.Add(-labelOffset(label)), nil
 }

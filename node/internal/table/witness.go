@@ -48,7 +48,7 @@ func (w Witness) In(row *Row) string {
 
 // Contradicts returns the refusal of a row whose value in a column disagrees with the rest of the row.
 func Contradicts(column, value string, reason any) error {
-	return fault(Contradiction, printable(column), value, fmt.Sprintf("%v; correct the row, or leave the wrong column out with --ignore", reason))
+	return Fault(Contradiction, printable(column), value, fmt.Sprintf("%v; correct the row, or leave the wrong column out with --ignore", reason))
 }
 
 var (

@@ -53,7 +53,7 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 	var units []string
 	byUnit := make(map[string]map[string]float64)
 	for _, f := range b.figures {
-		n, unit, ok := parseAmount(table.SignFirst(f.In(row)))
+		n, unit, ok := table.ParseAmount(f.In(row))
 		if !b.typed && f.kind != row.Field("kind") {
 			continue
 		}
@@ -62,7 +62,7 @@ func (b *balanceImport) compare(row *table.Row, o *change.OpeningBalance) {
 			continue
 		}
 		if unit == "" {
-			unit = unitOf(f.unit)
+			unit = table.UnitOf(f.unit)
 		}
 		if unit != "" && !slices.Contains(units, unit) {
 			units = append(units, unit)

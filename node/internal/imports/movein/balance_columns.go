@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/table"
@@ -38,23 +39,11 @@ var (
 	camel   = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
 	// chineseUnit finds a unit inside a header, because Chinese has no spaces between words.
 	chineseUnit = regexp.MustCompile(`(天|小时)数?`)
-	isHours     = oneOf(words("hours, hour, hrs, h, stunden, std, horas, 小时")...)
-	isDays      = oneOf(words("days, day, d, tage, tag, días, 天")...)
 	// isOtherUnit recognises the units that cannot be imported. They must not pass for a part of a name.
 	isOtherUnit = oneOf(words("weeks, wks, wochen, semanas, minutes, mins, minuten, minutos")...)
 	// isVague recognises the words that do not tell one type of leave from another.
 	isVague = oneOf(words("leave, leaves, annual, yearly, per, year, current, total, in, of, de, jahre, 假期, 当前")...)
 )
-
-func unitOf(text string) string {
-	switch {
-	case isHours(text):
-		return "hours"
-	case isDays(text):
-		return "days"
-	}
-	return ""
-}
 
 // leaveKinds are the company's types of leave.
 type leaveKinds []string
@@ -85,8 +74,8 @@ func (kinds leaveKinds) measure(header string) (m measured) {
 	var all []string
 	for word := range strings.FieldsSeq(text) {
 		switch {
-		case unitOf(word) != "":
-			m.unit = unitOf(word)
+		case table.UnitOf(word) != "":
+			m.unit = table.UnitOf(word)
 		case isOtherUnit(word):
 			m.unit = word
 		default:
@@ -195,9 +184,9 @@ func (b *balanceImport) layOut(header table.Line, body []table.Line) (*balanceLa
 func hasAmounts(lines []table.Line, index int) bool {
 	balance := 0
 	for _, l := range lines[:min(len(lines), searchedLines)] {
-		if text := table.SignFirst(l.Cell(index)); amountForm.MatchString(text) {
+		if table.IsAmount(l.Cell(index)) {
 			balance++
-		} else if !isBlank(text) {
+		} else if !isBlank(l.Cell(index)) {
 			balance--
 		}
 	}
@@ -238,7 +227,7 @@ func (l *balanceLayout) value(line table.Line, kind, column string) string {
 		return ""
 	}
 	text := table.SignFirst(line.Cell(m.index))
-	if parts := amountForm.FindStringSubmatch(text); parts != nil && parts[4] == "" {
+	if table.IsAmount(text) && !strings.ContainsFunc(text, unicode.IsLetter) {
 		return text + " " + m.unit
 	}
 	return text

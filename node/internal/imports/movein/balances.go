@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -16,13 +15,6 @@ import (
 )
 
 const kindTopic = "leave_kind"
-
-// amountForm matches "-2,5", "7:30" and "3 days". A balance has fewer than 9,000 hours, so "12.125" has three decimals,
-// whereas "1,250" could be either, and is refused.
-var (
-	amountForm    = regexp.MustCompile(`^([-+−]?)(\d{0,4}[.,]\d+|\d{1,4})(?::([0-5]\d)(?::00)?)?\s*(\pL*)\.?$`)
-	thousandsForm = regexp.MustCompile(`^[1-8][.,]\d{3}$`)
-)
 
 type balanceImport struct {
 	*Import
@@ -105,7 +97,7 @@ func (b *balanceImport) read(row *table.Row) (o change.OpeningBalance, err error
 }
 
 func readAmounts(row *table.Row, o *change.OpeningBalance) error {
-	o.Unit = unitOf(row.Field("unit"))
+	o.Unit = table.UnitOf(row.Field("unit"))
 	if o.Unit == "" && row.Field("unit") != "" {
 		return fault(badValue, "unit", row.Field("unit"), "must be days or hours")
 	}
@@ -114,7 +106,7 @@ func readAmounts(row *table.Row, o *change.OpeningBalance) error {
 		if column != "balance" && isBlank(text) {
 			continue
 		}
-		n, unit, ok := parseAmount(text)
+		n, unit, ok := table.ParseAmount(text)
 		o.Unit = cmp.Or(o.Unit, unit)
 		switch {
 		case !ok:
@@ -130,25 +122,6 @@ func readAmounts(row *table.Row, o *change.OpeningBalance) error {
 		}
 	}
 	return nil
-}
-
-func parseAmount(text string) (n float64, unit string, ok bool) {
-	parts := amountForm.FindStringSubmatch(text)
-	if parts == nil || thousandsForm.MatchString(parts[2]) {
-		return 0, "", false
-	}
-	n, _ = strconv.ParseFloat(strings.Replace(parts[2], ",", ".", 1), 64) // the pattern has checked it
-	unit = unitOf(parts[4])
-	ok = unit != "" || parts[4] == ""
-	if minutes, err := strconv.Atoi(parts[3]); err == nil {
-		n += float64(minutes) / 60
-		ok = ok && unit != "days"
-		unit = "hours"
-	}
-	if parts[1] != "" && parts[1] != "+" {
-		n = -n
-	}
-	return n, unit, ok
 }
 
 func describeBalance(entries []change.OpeningBalance) string {

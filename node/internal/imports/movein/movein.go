@@ -6,7 +6,6 @@ package movein
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"iter"
 	"slices"
@@ -128,10 +127,7 @@ func (in *Import) open(ctx context.Context, file io.Reader, schema table.Schema)
 	return r, err
 }
 
-func fault(code table.Code, column, value string, reason any) error {
-	value = fmt.Sprintf("%.100s", value)
-	return &table.Error{Code: code, Column: column, Value: value, Message: fmt.Sprintf("%s: %q %v", column, value, reason)}
-}
+var fault = table.Fault
 
 // person returns the id of a row's person, who must be in the roster. It adds any doubt about that to the row.
 func (in *Import) person(row *table.Row) (string, error) {

@@ -2,7 +2,6 @@ package rosterfile
 
 import (
 	"strconv"
-	"strings"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
@@ -102,7 +101,7 @@ func absentMinutes(r row) (int, error) {
 	hours := r.Field("hours")
 	minutes := r.Field("minutes")
 	if minutes == "" {
-		n, err := seconds("hours", strings.TrimSuffix(strings.TrimSuffix(hours, " hours"), " hour"))
+		n, err := seconds("hours", hours)
 		return int((n + 30) / 60), err
 	}
 	n, err := strconv.Atoi(minutes)

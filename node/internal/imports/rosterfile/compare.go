@@ -3,7 +3,6 @@ package rosterfile
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
@@ -17,9 +16,6 @@ var (
 	saysLength   = table.OneOf(words("duration, dauer, duración, 时长, 请假时长")...)
 	saysUnit     = table.OneOf(words("unit, units, unit of measure, uom, einheit, unidad, 单位")...)
 	saysQuantity = table.OneOf(words("amount, quantity, length, units, anzahl, menge, cantidad, 数量")...)
-	isHours      = table.OneOf(words("h, hr, hrs, hour, hours, std, stunde, stunden, hora, horas, 小时")...)
-	isDays       = table.OneOf(words("d, day, days, tag, tage, día, días, 天")...)
-	lengthForm   = regexp.MustCompile(`(?i)^(\d{1,4}(?:[.,]\d+)?) ?(h|hrs?|hours?|std\.?|stunden?|horas?|小时)?$`)
 )
 
 // comparison checks the rows of a file against what the file says a second time.
@@ -80,11 +76,11 @@ func (c *comparison) takeLength(r *row, line *table.Row) {
 	}
 	switch n, ok := amount(text); {
 	case !ok || n <= 0:
-	case isDays(unit) && !r.Has("days"):
-		r.cells = editedCells{r.cells, "days", text}
-	case isHours(unit) && n < shortestDay.Hours():
-		r.cells = editedCells{r.cells, "days", ""}
-		r.cells = editedCells{r.cells, "hours", text}
+	case table.UnitOf(unit) == "days" && !r.Has("days"):
+		r.set("days", text)
+	case table.UnitOf(unit) == "hours" && n < shortestDay.Hours():
+		r.set("days", "")
+		r.set("hours", text)
 	}
 }
 
@@ -104,8 +100,8 @@ func (c *comparison) settleLength(r *row) error {
 		if length > span {
 			return punch.InvalidField("days", "is %.64q, which is longer than from start_time to end_time", text)
 		}
-		r.cells = editedCells{r.cells, "days", ""}
-		r.cells = editedCells{r.cells, "minutes", strconv.Itoa(int(length.Minutes()))}
+		r.set("days", "")
+		r.set("minutes", strconv.Itoa(int(length.Minutes())))
 		return nil
 	}
 
@@ -113,7 +109,7 @@ func (c *comparison) settleLength(r *row) error {
 	// Otherwise the length stays, and the row is refused for it.
 	days := max(2, math.Ceil(length.Hours()/span.Hours()))
 	if !overnight && span <= longestNight && days <= float64(last-first+1) && length.Hours() >= days*shortestDay.Hours() {
-		r.cells = editedCells{r.cells, "days", ""}
+		r.set("days", "")
 	}
 	return nil
 }
@@ -121,14 +117,13 @@ func (c *comparison) settleLength(r *row) error {
 // statedHours returns the length in a cell, or 0 if that may be a number of days. A bare number is hours only if it fits
 // the times of a single date, and either equals them or is too large for days.
 func (c *comparison) statedHours(text string, span time.Duration, oneDate bool) time.Duration {
-	parts := lengthForm.FindStringSubmatch(table.PlainDigits(text))
-	if parts == nil {
+	hours, unit, ok := table.ParseAmount(text)
+	if !ok || hours < 0 || unit == "days" {
 		return 0
 	}
-	hours, _ := amount(parts[1])
 	length := time.Duration(hours * float64(time.Hour)).Round(time.Minute)
 	fits := length == span || (hours > 1 && length < span && span < shortestDay)
-	if parts[2] != "" || (c.unitless && oneDate && fits) {
+	if unit != "" || (c.unitless && oneDate && fits) {
 		return length
 	}
 	return 0

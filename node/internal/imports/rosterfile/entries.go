@@ -2,8 +2,7 @@ package rosterfile
 
 import (
 	"cmp"
-	"regexp"
-	"strconv"
+	"math"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
@@ -49,24 +48,13 @@ func (in Import) assignment(r row) (a roster.Assignment, err error) {
 	return a, a.Validate()
 }
 
-var hoursForm = regexp.MustCompile(`^([-+−]?)(\d{1,4})(?:[.,](\d{1,2}|\d{4,})|:([0-5]\d)(?::([0-5]\d))?)?$`)
-
-// seconds converts hours such as 2:30, 2.5 or -2,5 to seconds. It rejects exactly three decimals, because the separator
-// could then be a thousands separator.
+// seconds converts hours such as 2:30, 2.5 or -2,5 to seconds.
 func seconds(field, s string) (int64, error) {
-	m := hoursForm.FindStringSubmatch(table.SignFirst(s))
-	if m == nil {
+	hours, unit, ok := table.ParseAmount(s)
+	if !ok || unit == "days" {
 		return 0, punch.InvalidField(field, "must be hours such as 2:30 or 2.5, is %.64q", s)
 	}
-	number := func(digits string) float64 {
-		n, _ := strconv.ParseFloat("0"+digits, 64) // the pattern has checked them
-		return n
-	}
-	n := int64(number(m[2]+"."+m[3])*3600 + number(m[4])*60 + number(m[5]) + 0.5)
-	if m[1] != "" && m[1] != "+" {
-		n = -n
-	}
-	return n, nil
+	return int64(math.Round(hours * 3600)), nil
 }
 
 // part returns the part of the day that a row names, or the full day if it names none.

@@ -93,7 +93,7 @@ func (in Import) table(ctx context.Context, kind roster.Kind, file io.Reader, sc
 			next := row{number: l.Number, err: l.Err, cells: l, findings: l.Doubts, otherPart: outsidePart(n, &opts.Options)}
 			n++
 			if opts.IDsFromNames {
-				next.cells = namedCells{l}
+				next.set("employee", idFromName(fullName(next)))
 			}
 			if next.err == nil {
 				next.err = sorted.apply(&next, l)

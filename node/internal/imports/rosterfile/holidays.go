@@ -119,7 +119,7 @@ func markWorkingDay(r *row) error {
 		return table.Skipping("the line is an ordinary working day")
 	}
 	if !part(*r).IsMakeUp() {
-		r.cells = editedCells{r.cells, "part", string(attendance.AsFriday)}
+		r.set("part", string(attendance.AsFriday))
 	}
 	return nil
 }

@@ -27,15 +27,10 @@ func withoutIDs(schema table.Schema) table.Schema {
 // does.
 var latin = strings.NewReplacer("ø", "o", "ł", "l")
 
-// namedCells wraps a row of a file without ids, and derives the employee's id from the name. The id depends on nothing
-// else, so a second import adds nobody twice.
-type namedCells struct{ cells }
-
-func (c namedCells) Field(column string) string {
-	if column != "employee" {
-		return c.cells.Field(column)
-	}
-	name := strings.Fields(strings.ToLower(strings.ReplaceAll(fullName(row{cells: c.cells}), "-", " ")))
+// idFromName derives an employee's id for a file without ids. The id depends on nothing but the name, so a second import adds
+// nobody twice.
+func idFromName(whole string) string {
+	name := strings.Fields(strings.ToLower(strings.ReplaceAll(whole, "-", " ")))
 	var folded []string
 	for _, word := range name {
 		if word = latin.Replace(table.Fold(word)); word != "" {

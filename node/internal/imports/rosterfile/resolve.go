@@ -63,46 +63,32 @@ func readOnce[T any](ctx context.Context, company string, read func(context.Cont
 	})
 }
 
-type resolvedCells struct {
-	cells
-	employee, kind string
-}
-
-func (c resolvedCells) Field(column string) string {
-	switch column {
-	case "employee":
-		return c.employee
-	case "kind":
-		return c.kind
-	}
-	return c.cells.Field(column)
-}
-
 // resolve replaces the employee and the kind of absence in a row. It records a problem with the row itself in r.err, and
 // returns an error only if reading from the store has failed.
 func (v *resolver) resolve(r *row) error {
 	if v == nil || r.cells == nil || (r.err != nil && !table.IsSkipping(r.err)) {
 		return nil //nolint:nilerr // the row keeps it
 	}
-	c := resolvedCells{cells: r.cells}
+	var employee string
 	var found []table.Finding
 	if r.Field("remove") != "yes" { // A removal takes back what was stored under exactly that id.
 		name := fullName(*r)
-		c.employee, found = v.ids.Match(r.Field("employee"), cmp.Or(r.name, name))
+		employee, found = v.ids.Match(r.Field("employee"), cmp.Or(r.name, name))
 	}
 	r.findings = append(r.findings, found...)
 	if found == nil {
 		var err error
-		c.employee, err = v.employee(*r)
-		r.err = cmp.Or(v.ids.CheckErased(c.employee), r.err, err)
+		employee, err = v.employee(*r)
+		r.err = cmp.Or(v.ids.CheckErased(employee), r.err, err)
 	}
 	if r.err == nil && r.name != "" {
-		if err := v.people().CheckName(c.employee, r.name); err != nil {
+		if err := v.people().CheckName(employee, r.name); err != nil {
 			r.err = table.Contradicts("name", r.name, err)
 		}
 	}
-	c.kind, found = v.absenceKind(r.Field("kind"))
-	r.cells = c
+	kind, found := v.absenceKind(r.Field("kind"))
+	r.set("employee", employee)
+	r.set("kind", kind)
 	if r.Field("remove") != "yes" {
 		r.findings = append(r.findings, found...)
 	}
@@ -135,7 +121,7 @@ func (v *resolver) employee(r row) (string, error) {
 	case r.text != nil && errors.Is(err, names.ErrUnknown):
 		return text, nil // validation will refuse it as a malformed id
 	}
-	return "", &table.Error{Code: "unknown_person", Column: "employee", Value: fmt.Sprintf("%.64s", text), Message: fmt.Sprintf("employee: %.64q %v", text, err)}
+	return "", table.Fault(table.UnknownPerson, "employee", text, err)
 }
 
 // absenceKind returns the kind of absence that a text names, with a note if it is not a configured leave type. A text

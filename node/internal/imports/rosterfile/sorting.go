@@ -79,6 +79,8 @@ func (c editedCells) Field(column string) string {
 	return c.cells.Field(column)
 }
 
+func (r *row) set(column, value string) { r.cells = editedCells{r.cells, column, value} }
+
 // apply edits the cells of a readable row, or returns why the row is skipped or refused.
 func (s *sortedRows) apply(r *row, line *table.Row) error {
 	switch {
@@ -96,7 +98,7 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 				return err
 			}
 		default:
-			r.cells = editedCells{r.cells, "part", meaning}
+			r.set("part", meaning)
 		}
 		// Another region's row must not remove this calendar's holiday either.
 		if err := skipMarked(line, holidayPlaceTopic+s.calendar); err != nil {
@@ -112,7 +114,7 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	}
 	for _, topic := range []string{absenceKindTopic, absencePayTopic} {
 		if kind, ok := strings.CutPrefix(line.Means(topic), meansKind); ok {
-			r.cells = editedCells{r.cells, "kind", kind}
+			r.set("kind", kind)
 		}
 	}
 	if r.Field("remove") == "yes" {
@@ -147,10 +149,10 @@ func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark
 
 func (s *sortedRows) employee(r *row, line *table.Row) error {
 	if site := line.Means(siteTopic); site != "" {
-		r.cells = editedCells{r.cells, "site", site}
+		r.set("site", site)
 	}
 	if job := line.Means(jobTopic); job != "" {
-		r.cells = editedCells{r.cells, "jobs", job}
+		r.set("jobs", job)
 	}
 	meaning, value := line.MeansBy(employmentTopic)
 	if meaning == meansSkip {
@@ -166,7 +168,7 @@ func (s *sortedRows) employee(r *row, line *table.Row) error {
 	}
 	// The stored employment stays, because a start without an end would take the person back.
 	for _, column := range []string{"active_from", "active_to", "employment_gaps"} {
-		r.cells = editedCells{r.cells, column, ""}
+		r.set(column, "")
 	}
 	return nil
 }

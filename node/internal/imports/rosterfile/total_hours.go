@@ -46,8 +46,8 @@ func applyTotalHours(r *row, perDay float64) {
 	switch {
 	case !stated || err != nil:
 	case first == last && hours/perDay <= 1-leastDays && r.Field("part")+r.Field("from_part")+r.Field("half_day") == "":
-		r.cells = editedCells{r.cells, "hours", r.Field(totalHoursColumn)}
+		r.set("hours", r.Field(totalHoursColumn))
 	default:
-		r.cells = editedCells{r.cells, comparedDays, strconv.FormatFloat(hours/perDay, 'f', -1, 64)}
+		r.set(comparedDays, strconv.FormatFloat(hours/perDay, 'f', -1, 64))
 	}
 }

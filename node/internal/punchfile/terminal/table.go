@@ -16,10 +16,6 @@ const badValue table.Code = "bad_value"
 
 var decimalID = regexp.MustCompile(`^\d+\.00?$`)
 
-func cellError(code table.Code, column, value, reason string) error {
-	return &table.Error{Code: code, Column: column, Value: clip(value), Message: fmt.Sprintf("%s: %q %s", column, clip(value), reason)}
-}
-
 // decimal reports whether an id looks like a number that was saved with decimals, such as 1042.0. Ids are taken as
 // written if the file has Punchclock's own header or the user has mapped the column.
 func (t *punchTable) decimal(column, id string) bool {
@@ -30,15 +26,15 @@ func (t *punchTable) checkID(in *record) error {
 	switch {
 	case Reserved(in.employee):
 		// The punch would get a different id than it gets in a file with the column user.
-		return cellError(badValue, "employee", in.employee, "is a user of a terminal; use the column user")
+		return table.Fault(badValue, "employee", in.employee, "is a user of a terminal; use the column user")
 	case t.Has("employee") && !punch.ValidEmployee(in.employee):
-		return cellError(badValue, "employee", in.employee, punch.EmployeeRule)
+		return table.Fault(badValue, "employee", in.employee, punch.EmployeeRule)
 	case t.Has("user") && !punch.ValidSource(in.user):
-		return cellError(badValue, "user", in.user, punch.NameRule)
+		return table.Fault(badValue, "user", in.user, punch.NameRule)
 	}
 	for _, column := range []string{"employee", "user"} {
 		if id := in.employee + in.user; t.Has(column) && t.decimal(column, id) {
-			return cellError(table.DamagedCell, column, id, "looks like a number that was saved with decimals; "+
+			return table.Fault(table.DamagedCell, column, id, "looks like a number that was saved with decimals; "+
 				"format the column as text, or name it with --map if this is the id")
 		}
 	}
@@ -70,7 +66,7 @@ func (t *punchTable) record(row *table.Row) (in record, err error) {
 	}
 	joined := strings.TrimSpace(row.Field("date") + " " + text)
 	if in.clock, err = parseClock(joined); err != nil {
-		return in, cellError(table.BadDate, "time", joined, "must be a date and a time of day, such as 2026-11-28 08:51")
+		return in, table.Fault(table.BadDate, "time", joined, "must be a date and a time of day, such as 2026-11-28 08:51")
 	}
 	return t.locate(row, in)
 }
@@ -90,11 +86,11 @@ func (t *punchTable) readState(row *table.Row, in *record) error {
 	case kind != "":
 		in.setKind(kind)
 	case notNumeric != nil:
-		return cellError(badValue, "kind", text, "must be one of in, out, break_start, break_end, auto; --map kind= leaves the column out")
+		return table.Fault(badValue, "kind", text, "must be one of in, out, break_start, break_end, auto; --map kind= leaves the column out")
 	case t.codes:
 		in.setCode(code, row.Field("verify"), "")
 	default:
-		return cellError(badValue, "kind", text, fmt.Sprintf("could mean in or out; add --map 'kind=#%d' if 0 is in and 1 is out, "+
+		return table.Fault(badValue, "kind", text, fmt.Sprintf("could mean in or out; add --map 'kind=#%d' if 0 is in and 1 is out, "+
 			"or --map kind= to leave the column out", t.match("kind").Position))
 	}
 	return nil

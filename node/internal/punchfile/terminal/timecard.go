@@ -46,7 +46,7 @@ func (t *punchTable) shiftRecords(row *table.Row) (list []record, err error) {
 		if in, err = t.person(row); err != nil {
 			return nil, err
 		} else if continued && !in.samePerson(&t.above) {
-			return nil, cellError(table.BadShift, "break_start", row.Field("break_start"), "belongs to no shift")
+			return nil, table.Fault(table.BadShift, "break_start", row.Field("break_start"), "belongs to no shift")
 		}
 	}
 	if err := t.card.CheckDate(row); err != nil && !continued && in.samePerson(&t.above) {
@@ -142,7 +142,7 @@ func (r *Reader) punchesOf(records []record, line int) ([]Punch, error) {
 	}
 	rest := out.Sub(in) - length
 	if rest <= 0 {
-		return nil, cellError(table.BadShift, "break_length", length.String(), "must be shorter than the shift")
+		return nil, table.Fault(table.BadShift, "break_length", length.String(), "must be shorter than the shift")
 	}
 	*start = in.Add((rest / 2).Truncate(time.Minute))
 	*end = start.Add(length)
@@ -197,7 +197,7 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 	}
 	if name != "" {
 		if in.zone, err = zone.Load(name); err != nil {
-			return in, cellError(badValue, "zone", name, "must be a time zone such as Europe/Berlin; --map zone= leaves the column out")
+			return in, table.Fault(badValue, "zone", name, "must be a time zone such as Europe/Berlin; --map zone= leaves the column out")
 		}
 	}
 	return in, nil
@@ -207,7 +207,7 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 // need not be those of the roster.
 func (t *punchTable) find(name, payrollID string) (string, error) {
 	if t.people == nil {
-		return "", cellError(table.UnknownPerson, "name", name, "cannot be looked up; use the column employee")
+		return "", table.Fault(table.UnknownPerson, "name", name, "cannot be looked up; use the column employee")
 	}
 	id, err := t.people.Find(cmp.Or(name, payrollID))
 	if err != nil && payrollID != "" {
