@@ -373,10 +373,8 @@ func (p *Plan) Records() iter.Seq[undo.Record] {
 
 func (p *Plan) endedRecords(yield func(undo.Record) bool) {
 	for _, r := range p.Undo.ended {
-		r.Finished = !slices.ContainsFunc(p.steps.Of(r.Employee), func(each terminal.Punch) bool {
-			s := p.step(Action(each.Note), each)
-			return s.Waits || len(s.Corrections) > 0
-		})
+		corrections, waits := p.correctionsOf(r.Employee)
+		r.Finished = len(corrections) == 0 && !waits
 		if !yield(r) {
 			return
 		}
