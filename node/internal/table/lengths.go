@@ -45,7 +45,8 @@ func (r *Reader) Lengths() Lengths {
 	l := Lengths{columns: r.Witnesses(isPaidTotal)}
 	l.Paid = l.columns != nil
 	l.overtime = r.Witnesses(namesOvertime)
-	if others := r.Witnesses(isTotal); !l.Paid {
+	others := r.Witnesses(isTotal)
+	if !l.Paid {
 		l.columns = others
 	}
 	if i, mapped := r.index[TotalColumn.Name]; mapped {

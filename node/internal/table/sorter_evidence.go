@@ -353,7 +353,8 @@ func (c *candidate) ticks(s *Sorter) (yes, no string) {
 		return s.Ticks(c.header)
 	}
 	word := strings.TrimSuffix(strings.TrimSuffix(Fold(c.header), "flag"), "yn")
-	yes = cmp.Or(s.words[word], s.words[strings.TrimPrefix(word, "is")], s.words[strings.TrimPrefix(word, "是否")])
+	plain := strings.TrimPrefix(strings.TrimPrefix(word, "is"), "是否")
+	yes = cmp.Or(s.words[word], s.words[plain])
 	if yes == s.Usual {
 		return yes, s.Opposite
 	}

@@ -74,7 +74,7 @@ func (kinds leaveKinds) measure(header string) (m measured) {
 	var all []string
 	for word := range strings.FieldsSeq(text) {
 		switch {
-		case table.UnitOf(word) != "":
+		case table.UnitOf(word) != "" && word != "hr": // as in "HR balance"
 			m.unit = table.UnitOf(word)
 		case isOtherUnit(word):
 			m.unit = word

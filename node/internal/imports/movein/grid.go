@@ -34,7 +34,11 @@ type gridDay struct {
 	columns       map[string][]int // by part
 }
 
-const timesPart = "Shift"
+const (
+	timesPart = "Shift"
+	// dayHours heads the hours of one date, beside which a column such as Total has those of the whole line.
+	dayHours = "Paid hours"
+)
 
 // dayParts are the words that head one of a date's columns.
 var dayParts = map[string]func(string) bool{
@@ -42,7 +46,7 @@ var dayParts = map[string]func(string) bool{
 	"Break":    oneOf(headers(breakColumn)...),
 	"Job":      oneOf(headers(jobColumn)...),
 	"Site":     oneOf(headers(siteColumn)...),
-	"Hours":    oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
+	dayHours:   oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
 	"Overtime": oneOf(words("overtime, ot, ot hours, überstunden, horas extra, 加班")...),
 }
 
