@@ -74,13 +74,20 @@ func (s *Shop) try(token string, e entry, c change, flags ...string) outcome {
 		return s.outcomeOf(token, line, body, 0)
 	}
 	words := strings.Fields(s.expand(c.table, e))
+	// Options such as --answer=CODE=ANSWER follow the rows. JSON has no columns to explain.
+	for ; strings.HasPrefix(words[len(words)-1], "--"); words = words[:len(words)-1] {
+		if option := words[len(words)-1][2:]; e != byJSON || !strings.HasPrefix(option, "means=") {
+			flags = append(flags, option)
+		}
+	}
 	kind, file := words[0], []byte(strings.Join(words[1:], "\n")+"\n")
 	if kind == "assignments" || kind == "employees" {
 		flags = append(flags, "rebuild")
 	}
 	line := "POST /v1/roster/" + kind + "?"
 	for _, flag := range flags {
-		line += flag + "=1&"
+		name, value, _ := strings.Cut(flag, "=")
+		line += name + "=" + cmp.Or(value, "1") + "&"
 	}
 	switch e {
 	case byJSON:

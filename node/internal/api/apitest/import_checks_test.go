@@ -59,7 +59,8 @@ func TestAnAbsenceThatMayNotBeInForceIsRefused(t *testing.T) {
 		{"Status", "Rejected", "", "", "{1 0 0 [] [] }"},
 		{"Date withdrawn", "", "2026-03-02", "", "{1 0 0 [{Date withdrawn}] [] }"},
 		{"Date withdrawn", "", "1900-01-01", "", "{2 0 0 [] [] }"},
-		{"Approved or rejected on", "", "2026-03-02", "", "{2 0 0 [] [] }"},
+		{"Approved or rejected on", "", "2026-03-02", "", "{1 0 0 [{unused_column?}] [] }"},
+		{"Approved or rejected on", "", "2026-03-02", "?ignore=%234", "{2 0 0 [] [] }"},
 	} {
 		s := newShop(t, "anna")
 		file := fmt.Appendf(nil, "employee,kind,date,%s\nanna,leave,%s,%s\nanna,leave,%s,%s", c.header, s.DateIn(3), c.first, s.DateIn(4), c.second)
@@ -86,14 +87,15 @@ func TestAFilesNamesForTypesOfLeaveAreMatched(t *testing.T) {
 func TestAListOfStandbyKeepsTheWorkingShifts(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna", "ben")
-	for _, step := range [][3]string{
+	for _, step := range [][4]string{
 		{"anna,9-17", "{0 1 0 [] [] published}", "09:00"},
 		{"anna,18-23 On call", "{0 1 0 [] [] published}", "09:00 18:00"},
 		{"anna,19-23 On call", "{0 1 0 [] [] published}", "09:00 19:00"},
-		{"anna,16-23 On call", "{0 0 0 [{standby}] [] published}", "09:00 19:00"},
-		{"anna,18-23 On call\nben,OFF", "{0 2 0 [] [{standby}] published}", "18:00"},
+		{"anna,16-23 On call", "{0 0 0 [{standby}] [] }", "09:00 19:00"},
+		{"anna,18-23 On call\nben,OFF", "{0 1 0 [{standby?}] [] published}", "09:00 19:00"},
+		{"anna,18-23 On call\nben,OFF", "{0 1 1 [] [] published}", "18:00", "?answer=standby=keep"},
 	} {
-		s.wantImport(s.Token, "shifts/import", []byte("Name,"+s.DateIn(3)+"\n"+step[0]), step[1])
+		s.wantImport(s.Token, "shifts/import"+step[3], []byte("Name,"+s.DateIn(3)+"\n"+step[0]), step[1])
 		rota := s.send(s.Token, "GET /v1/shifts?fresh=1&employee=anna&from="+s.DateIn(3)+"&to="+s.DateIn(3), nil, nil).body
 		var starts []string
 		for _, match := range regexp.MustCompile(`"start":"(\d\d:\d\d)"`).FindAllSubmatch(rota, -1) {
@@ -144,8 +146,8 @@ func TestALengthIsComparedInItsUnit(t *testing.T) {
 		t.Errorf("the minutes are %s, want two hours and a full day", got)
 	}
 	// Kim has no work pattern, so every weekday counts.
-	s.wantImport(s.Token, "roster/absences", []byte("employee,kind,from,to,Days\nkim,leave,2030-03-11,2030-03-15,2"), "{1 0 0 [] [{days}] }")
+	s.wantImport(s.Token, "roster/absences", []byte("employee,kind,from,to,Days\nkim,leave,2030-03-11,2030-03-15,2"), "{0 0 0 [{days?}] [] }")
 	balances := "leave-balances/import?dry_run=1&date=" + s.DateIn(0)
-	s.wantImport(s.Token, balances, []byte("employee,Allowance,Balance\nkim,224,144"), "{1 0 0 [] [{unit}] }")
+	s.wantImport(s.Token, balances, []byte("employee,Allowance,Balance\nkim,224,144"), "{0 0 0 [{unit?}] [] }")
 	s.wantImport(s.Token, balances, []byte("employee,Allowance,Balance,Unit\nkim,224,144,hours"), "{1 0 0 [] [] }")
 }

@@ -83,11 +83,11 @@ func TestAReplacementShowsWhatItDropsAndItsUndoRestoresThat(t *testing.T) {
 		flags, hours string
 		says         []string
 	}{
-		{"--replace --dry-run", "18 0", []string{
-			"16:00 out (corrected by a manager to 18:00)", "line 2 replaces a punch that a manager has corrected", "worked 10:00 to 8:30",
+		{"--replace --answer=loses_correction=keep --dry-run", "18 0", []string{
+			"16:00 out (corrected by a manager to 18:00)", "loses_correction: the answer keep applies to 1 row", "worked 10:00 to 8:30",
 			"are not in the file", "anna: " + s.DateIn(-3) + " 08:00 in, 16:00 out",
 		}},
-		{"--replace", "16.5 8", nil},
+		{"--replace --answer=loses_correction=keep", "16.5 8", nil},
 		{"--undo --dry-run", "16.5 8", []string{"worked 8:30 to 10:00"}},
 		{"--undo", "18 0", []string{"1 punches that the import had replaced count again", "3 taken back, 0 already void, 0 not recorded, 1 kept"}},
 	} {
@@ -189,15 +189,15 @@ func TestAnImportedBreakLeavesTheTargetOfALongNightRight(t *testing.T) {
 	}
 }
 
-func TestAnUnknownTypeOfLeaveIsAskedAboutOnlyIfTheCallerCanAnswer(t *testing.T) {
+func TestAnUnknownTypeOfLeaveIsAskedAbout(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
 	s.given(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave"},{"kind":"sabbatical"}]}`)
 	file := []byte("employee,kind,date\nanna,Jury," + s.NextMarch(1) + "\nanna,Time off without pay," + s.NextMarch(2))
-	for _, query := range []string{"ask=1", "dry_run=1", "means=kind:Jury=new_type"} {
-		Call[object](s, s.Token, "POST /v1/roster/absences?"+query, file, 400)
+	for _, query := range []string{"", "ask=1", "dry_run=1"} {
+		s.wantImport(s.Token, "roster/absences?"+query, file, "{0 0 0 [{unexplained?} {unexplained?}] [] }")
 	}
-	s.wantImport(s.Token, "roster/absences", file, "{1 0 0 [{kind}] [{kind}] }")
+	s.wantImport(s.Token, "roster/absences?means=kind:Jury=new_type", file, "{1 0 0 [{unexplained?}] [{kind}] }")
 	s.wantImport(s.Token, "roster/absences?means=kind:*=as:sabbatical", file, "{1 0 1 [] [] }")
 	if got := fmt.Sprint(Stored[struct{ Kind string }](s, "absences")); got != "[{Jury} {sabbatical}]" {
 		t.Errorf("the kinds are %s, want Jury and sabbatical", got)

@@ -87,7 +87,7 @@ func fillersOfRules() map[string]filler {
 			return s.send(s.Token, "GET /v1/payroll/export?from="+s.DateIn(-n)+"&to="+s.DateIn(-1), nil, nil)
 		},
 		"Columns": atOnce("POST /v1/roster/employees", func(_ *Shop, n int) any {
-			headings := "employee,name," + strings.Join(listOf(n-2, numbered("unused")), ",")
+			headings := "employee,name," + strings.Join(listOf(n-2, numbered("note ")), ",")
 			return []byte(headings + "\ncleo,Cleo" + strings.Repeat(",x", n-2))
 		}),
 	}

@@ -100,7 +100,7 @@ func TestSomeoneElseEditsRulesThatOnlyAManagerHas(t *testing.T) {
 	const herCalendar = `,"calendar":"hers"`
 	s.given(miasLongPattern("<-20>").table, s.workplace("<-70>", "", herCalendar, ""),
 		"employees employee,name,active_to,postings gone,Gone,<-3>,<-70>/annex/serving",
-		"assignments employee,schedule,from nobody,long,<-20> gone,long,<-20> ben,long,2199-01-01")
+		"assignments employee,schedule,from nobody,long,<-20> gone,long,<-20> ben,long,2199-01-01 --answer=unknown_employee=keep")
 	edits := []change{
 		{form: s.workplace("<-70>", "", herCalendar+tripleSitePay, "")},
 		{form: `PUT /v1/company {"workplace":` + threeSites("", herCalendar+`,"pay_code":"A"`) + `}`},

@@ -105,7 +105,7 @@ var ownPayRules = []struct {
 	see:  miasLeaveHours, before: "4.00", after: "6.00",
 }, {
 	name: "a colleague's badge", given: steps("badges badge,employee 55,ben"),
-	change: change{`PUT /v1/employees/mia/badges/55 {"transfer":true}`, "badges badge,employee,from 55,mia,<0>"},
+	change: change{`PUT /v1/employees/mia/badges/55 {"transfer":true}`, "badges badge,employee,from 55,mia,<0> --answer=badge_overlap=keep"},
 	see:    miasProfile("badges"), before: "none", after: "[55]",
 }, {
 	name: "an allowance that outlasts the company's", given: steps(`PUT /v1/leave-allowances {"allowances":[{"kind":"leave","days":99}]}`),
@@ -194,7 +194,7 @@ func TestOwnPayBindsEveryKindOfManager(t *testing.T) {
 
 func TestOwnPayRefusesOnlyHerLine(t *testing.T) {
 	t.Parallel()
-	c := change{table: "absences employee,date,kind ben,<-2>,<entry> mia,<-2>,leave max,<-2>,<entry>"}
+	c := change{table: "absences employee,date,kind ben,<-2>,<entry> mia,<-2>,leave max,<-2>,<entry> --means=kind:*=new_type --answer=replaces_leave=keep"}
 	c.through(routes, func() *Shop { return newOwnedShop(t) }, func(s *Shop, e entry) {
 		s.wantVerdict(s.try(s.TokenOf("manager", "mia"), e, c), "line 2 invalid") // a line has no code forbidden
 		s.wantView(miasLeaveHours, "0.00")

@@ -19,7 +19,7 @@ func TestARowThatIsNoLongerWorkReplacesItsShift(t *testing.T) {
 		{row("Deleted") + row("Regular"), "", "2 recorded", 0},
 		{row("Regular"), "", "2 replayed", 0},
 		{row("Deleted") + row("Regular"), "", "2 replayed", 0},
-		{row("Sick Pay") + other, "", "add --replace", 1},
+		{row("Sick Pay") + other, "", "--replace: the file's shifts replace", 1},
 		{row("Rejected") + row("Deleted"), "", "file:     not work", 1},
 		{row("Deleted"), "--replace --dry-run", "2 punches would be voided", 1},
 		{row("Deleted"), "--replace", "2 punches were voided", 1},

@@ -54,7 +54,7 @@ func TestACorrectedTimecardReplacesTheFirst(t *testing.T) {
 		{"16:00", "--means=Type:A=work --means=Type:B=skip --ignore=Role --ignore=Store", "2 recorded", "[]"},
 		{"16:00", "", "without their job or site", "[]"},
 		{"16:00", "--replace", "1 recorded", "[{pier cook 28800}]"},
-		{"17:00", "", "add --replace", "[{pier cook 28800}]"},
+		{"17:00", "", "--replace: the file's shifts replace", "[{pier cook 28800}]"},
 		{"17:00", "--replace --dry-run", "08:00 in as cook at pier, 17:00 out", "[{pier cook 28800}]"},
 		{"17:00", "--replace", "1 punches were voided", "[{pier cook 32400}]"},
 		{"17:00", "", "0 recorded, 2 replayed", "[{pier cook 32400}]"},

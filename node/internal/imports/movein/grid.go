@@ -2,6 +2,7 @@ package movein
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -36,8 +37,7 @@ type gridDay struct {
 
 const (
 	timesPart = "Shift"
-	// dayHours heads the hours of one date, beside which a column such as Total has those of the whole line.
-	dayHours = "Paid hours"
+	hoursPart = "Hours"
 )
 
 // dayParts are the words that head one of a date's columns.
@@ -46,7 +46,7 @@ var dayParts = map[string]func(string) bool{
 	"Break":    oneOf(headers(breakColumn)...),
 	"Job":      oneOf(headers(jobColumn)...),
 	"Site":     oneOf(headers(siteColumn)...),
-	dayHours:   oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
+	hoursPart:  oneOf(words("hours, hrs, h, length, duration, stunden, std, horas, 工时")...),
 	"Overtime": oneOf(words("overtime, ot, ot hours, überstunden, horas extra, 加班")...),
 }
 
@@ -199,7 +199,7 @@ func (d gridDay) first() int {
 }
 
 // reshape implements table.Reshaper. The receiver is a copy, because each sheet of a workbook is tried.
-func (g grid) reshape(lines []table.Line, _ *table.Options, emit func(table.Line) bool) *table.Error {
+func (g grid) reshape(lines []table.Line, opts *table.Options, emit func(table.Line) bool) *table.Error {
 	if slices.ContainsFunc(lines[:min(len(lines), searchedLines)], isListHeader) {
 		return nil
 	}
@@ -219,6 +219,7 @@ func (g grid) reshape(lines []table.Line, _ *table.Options, emit func(table.Line
 		}
 		if first {
 			emit(g.header(block, lines[i:]))
+			g.preferHoursOfDates(opts)
 		}
 	}
 	return nil
@@ -346,6 +347,16 @@ func (g *grid) header(block []headingLine, body []table.Line) table.Line {
 		}
 	}
 	return table.Line{Number: block[0].Number, Cells: slices.Concat(cells, []string{"Date", timesPart}, g.parts)}
+}
+
+// preferHoursOfDates compares each date with its own hours, if it has any, because a column such as Total then has those of the whole line.
+func (g *grid) preferHoursOfDates(opts *table.Options) {
+	const added = 2 // the date and its times
+	if i := slices.Index(g.parts, hoursPart); i >= 0 {
+		chosen := map[string]string{table.TotalColumn.Name: fmt.Sprintf("#%d", len(g.kept)+added+i+1)}
+		maps.Copy(chosen, opts.Map)
+		opts.Map = chosen
+	}
 }
 
 func cellsAt(l table.Line, columns []int) (cells []string) {

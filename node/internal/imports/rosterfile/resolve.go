@@ -79,7 +79,10 @@ func (v *resolver) resolve(r *row) error {
 	if found == nil {
 		var err error
 		employee, err = v.employee(*r)
-		r.err = cmp.Or(v.ids.CheckErased(employee), r.err, err)
+		r.err = cmp.Or(r.err, err)
+		if v.kind != roster.Employees { // whose own decision refuses such an id
+			r.err = cmp.Or(v.ids.CheckErased(employee), r.err)
+		}
 	}
 	if r.err == nil && r.name != "" {
 		if err := v.people().CheckName(employee, r.name); err != nil {
