@@ -6649,10 +6649,10 @@ components:
         message: {type: string}
         hours: {type: number, description: "By how much pay could be wrong, if that is known."}
         days: {type: number, description: The same for leave.}
-    ImportDoubt:
+    WarningCause:
       type: object
       description: |
-        A question about some rows, which are not stored until it is answered. Send the file again with the `parameter` and the `value` of
+        All notes or doubts with one `code`. A doubt's rows are not stored until it is answered. Send the file again with the `parameter` and the `value` of
         one of the `choices`. The values in the column of an `unexplained` doubt are among `file.questions`, and `means` explains them.
         A `dependent` doubt needs no answer of its own.
       required: [code, rows, examples, lines]
@@ -6676,17 +6676,6 @@ components:
               value: {type: string}
               effect: {type: string, description: "What the answer does, in English."}
               sample: {type: string, description: "How some of the file's names, or one of its dates, read with this answer."}
-    WarningCause:
-      type: object
-      description: All notes with one `code` or `field`, including those beyond the lists.
-      required: [code, rows, examples, lines]
-      properties:
-        code: {type: string}
-        rows: {type: integer}
-        hours: {type: number}
-        days: {type: number}
-        examples: {type: array, description: The three with the most at stake., items: {$ref: "#/components/schemas/FileWarning"}}
-        lines: {type: array, description: The first 50., items: {type: integer}}
     PunchDetail:
       type: object
       required: [id, kind, at]
@@ -6777,7 +6766,7 @@ components:
               zone: {type: string}
               punches: {type: array, items: {$ref: "#/components/schemas/PunchDetail"}}
         held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
-        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         parts: {type: array, description: "The corrections, for `POST /v1/imports/parts`.", items: {$ref: "#/components/schemas/ImportPart"}}
         more_lacking: {type: integer}
@@ -9099,7 +9088,7 @@ components:
               fault: {$ref: "#/components/schemas/FileFault"}
         skipped: {type: array, items: {$ref: "#/components/schemas/SkippedLine"}}
         held: {type: integer, description: "How many of `refused` are not wrong, but held back by a doubt."}
-        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/ImportDoubt"}}
+        doubts: {type: array, description: "The doubts, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         more_warnings: {type: integer, description: Notes beyond the list.}
         causes: {type: array, description: "The notes by their cause, with the most at stake first.", items: {$ref: "#/components/schemas/WarningCause"}}
         dry_run: {type: boolean, description: Nothing was stored.}
