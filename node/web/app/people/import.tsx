@@ -13,7 +13,7 @@ import { Effect } from "../settings/effect";
 import { ImpactNote } from "../settings/impact";
 import { type Choices, Controls, fields, type Kind, type Reading } from "./import_choices";
 import { asBadges, badgeWord, hasManyPINs, partWord, storeInSmallParts, wholeOrInParts } from "./import_people";
-import { faulty, label, Outcome, Preview, type Result } from "./import_result";
+import { Detail, faulty, label, Outcome, Preview, type Result } from "./import_result";
 import { fault, t } from "./import_texts";
 
 export const maxBytes = 4 << 20; // no node takes more
@@ -87,7 +87,7 @@ export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Readi
   const text = fault.maybe(cause.code, { field, value: cause.value ?? "" });
   return (
     <p role="alert" class={cause.candidates || cause.code === "needs_date" ? "notice info" : "notice bad"}>
-      {text ?? fault("unreadable")}
+      {text ?? (cause.code !== "bad_option" && fault("unreadable"))} {!text && <Detail text={cause.message} />}
     </p>
   );
 }

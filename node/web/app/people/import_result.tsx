@@ -21,12 +21,29 @@ export const label = (name = "", file?: Result["file"]): string =>
   file?.columns.find((match) => match.column === name)?.header ??
   name;
 
-function reason({ code, field = "", fault: cause }: Result["refused"][number], file: Result["file"]): string {
+/** Follows the page's general words with the node's own, which are always in English. */
+export function Detail({ text }: { text: string }): VNode {
+  return <bdi lang="en">{text.replace(/^[a-z]/, (letter) => letter.toUpperCase())}</bdi>;
+}
+
+/** Each of these codes has several causes, so its translation cannot name the true one. */
+const broadCodes = ["repeated_entry", "same_date", "contradiction", "conflict", "bad_date"];
+
+function Reason({ line, file }: { line: Result["refused"][number]; file: Result["file"] }): VNode {
+  const { code, field = "", fault: cause, detail } = line;
+  const key = cause?.code ?? code;
   const values = { field: label(field, file), value: cause?.value ?? "" };
-  if (code === "conflict" && field === "site") return people("oneMove");
-  const general = ["email", "active_to"].includes(field) ? "guarded" : "value";
+  const rule = code === "conflict" && field === "site" ? people("oneMove") : brokenRule({ code, field });
+  const translated = fault.maybe(key, values);
+  const exact = rule ?? (broadCodes.includes(key) ? undefined : translated);
+  if (exact) return <>{exact}</>;
+
+  const aboutField = ["email", "active_to"].includes(field) ? fault("guarded", values) : t("check", values);
+  const general = translated ?? fault.maybe(field) ?? (field && aboutField);
   return (
-    brokenRule({ code, field }) ?? fault.maybe(cause?.code ?? code, values) ?? fault.maybe(field) ?? fault(field ? general : "row", values)
+    <>
+      {general} <Detail text={detail} />
+    </>
   );
 }
 
@@ -72,14 +89,14 @@ export function Preview({ file }: { file: Schemas["FileReport"] }): VNode {
   );
 }
 
-function RefusedLines({ lines }: { lines: [number, string][] }): VNode | null {
+function RefusedLines({ lines, file }: { lines: Result["refused"]; file: Result["file"] }): VNode | null {
   const [shown, setShown] = useState(8);
   if (!lines.length) return null;
   return (
     <ul class="notice import-lines bad">
-      {lines.slice(0, shown).map(([n, text]) => (
-        <li key={n + text}>
-          <b>{t("line", { n })}</b> {text}
+      {lines.slice(0, shown).map((line) => (
+        <li key={line.number}>
+          <b>{t("line", { n: line.number })}</b> <Reason line={line} file={file} />
         </li>
       ))}
       {lines.length > shown && (
@@ -188,7 +205,7 @@ export function Outcome({ result, done, inPunches }: OutcomeProps): VNode {
           {t(done ? "heldDone" : "heldPreview")} {dependent && t("dependent", { n: dependent })}
         </p>
       )}
-      <RefusedLines lines={refused.map((line) => [line.number, reason(line, file)])} />
+      <RefusedLines lines={refused} file={file} />
       <Notes causes={causes} />
       {file?.uncompared && <p class="soft">{t("uncompared", { n: file.uncompared })}</p>}
     </>

@@ -426,13 +426,6 @@ export const fault = texts({
     "«{field}» ({value}) يتعارض مع بقية الصف.",
     "“{field}”（{value}）与该行其他内容矛盾。",
   ],
-  bad_shift: [
-    "“{field}” ({value}) doesn’t fit the shift’s other times.",
-    "„{field}“ ({value}) passt nicht zu den übrigen Zeiten der Schicht.",
-    "«{field}» ({value}) no encaja con las demás horas del turno.",
-    "«{field}» ({value}) لا يتوافق مع بقية أوقات الوردية.",
-    "“{field}”（{value}）与班次的其他时间不符。",
-  ],
   repeated_hour: [
     "The clocks went back, so this time occurred twice.",
     "Wegen der Zeitumstellung gab es diese Uhrzeit zweimal.",
@@ -517,13 +510,6 @@ export const fault = texts({
     "لا يذكر الملف التاريخ كاملًا. أدخل تاريخًا يوافقه.",
     "文件中的日期不完整，请填写与之相符的日期。",
   ],
-  bad_times: [
-    "“{value}” is not a clear shift. Write times such as 09:00-17:00, or OFF.",
-    "„{value}“ ist keine eindeutige Schicht. Schreiben Sie etwa 09:00-17:00 oder „Frei“.",
-    "«{value}» no es un turno claro. Escribe, por ejemplo, 09:00-17:00 o «Libre».",
-    "«{value}» ليست وردية واضحة. اكتب أوقاتًا مثل 09:00-17:00 أو OFF.",
-    "无法确定“{value}”是什么班次。请填写 09:00-17:00 这样的时间，或 OFF。",
-  ],
   same_date: [
     "This person’s shifts and breaks on {value} clash, or one of them has a mistake.",
     "Die Schichten und Pausen dieser Person am {value} passen nicht zusammen, oder eine ist fehlerhaft.",
@@ -554,11 +540,11 @@ export const fault = texts({
   ],
   repeated_header: ["Repeats the headings.", "Wiederholt die Überschriften.", "Repite los encabezados.", "يكرر العناوين.", "与表头重复。"],
   repeated_entry: [
-    "Duplicates an earlier row.",
-    "Steht schon in einer früheren Zeile.",
-    "Repite una fila anterior.",
-    "يكرر صفًا سابقًا.",
-    "与前面的行重复。",
+    "Repeats or overlaps an earlier row.",
+    "Wiederholt eine frühere Zeile oder überschneidet sich mit ihr.",
+    "Repite una fila anterior o se solapa con ella.",
+    "يكرر صفًا سابقًا أو يتداخل معه.",
+    "与前面的行重复或重叠。",
   ],
   totals_row: ["Looks like a total.", "Ist eine Summenzeile.", "Parece un total.", "يبدو أنه صف مجموع.", "疑似合计行。"],
   damaged_cell: [
@@ -589,13 +575,6 @@ export const fault = texts({
     "الرمز السري من 4 إلى 12 رقمًا.",
     "PIN 码须为 4 至 12 位数字。",
   ],
-  value: [
-    "“{field}” is missing or not valid.",
-    "„{field}“ fehlt oder ist ungültig.",
-    "«{field}» falta o no es válido.",
-    "«{field}» مفقود أو غير صالح.",
-    "“{field}”缺失或无效。",
-  ],
   conflict: [
     "Conflicts with saved data, or would change past days.",
     "Widerspricht gespeicherten Daten oder ändert vergangene Tage.",
@@ -609,13 +588,6 @@ export const fault = texts({
     "«{field}» no es válido o solo un propietario puede cambiarlo para esta persona.",
     "«{field}» غير صالح أو لا يغيّره لهذا الشخص إلا المالك.",
     "“{field}”无效，或只有所有者才能为此人更改。",
-  ],
-  row: [
-    "We can’t read this entry.",
-    "Dieser Eintrag ist nicht lesbar.",
-    "No se puede leer esta entrada.",
-    "تعذرت قراءة هذا الإدخال.",
-    "无法读取此记录。",
   ],
 });
 

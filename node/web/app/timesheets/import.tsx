@@ -93,9 +93,9 @@ async function record(read: PunchFile, result: Result, progress: (settled: numbe
       const answer = results[i];
       if (answer && "receipt" in answer) continue;
       if (answer?.problem.final) {
-        const code = answer.problem.code === "conflict" ? "recorded_otherwise" : "row";
+        const cause = answer.problem.code === "conflict" ? { code: "recorded_otherwise", message: "" } : undefined;
         result.created = Math.max(0, result.created - 1);
-        result.refused.push({ number: item.line, code: "invalid", detail: "", fault: { code, message: "" } });
+        result.refused.push({ number: item.line, code: "invalid", detail: answer.problem.detail, fault: cause });
       } else again.push(item);
     }
     queue.push(...again);
