@@ -8,7 +8,7 @@ import { t } from "./texts";
 /** Lets a code such as E stand for times. The node then offers those times among the code's meanings. */
 function Codes({ result, choices, choose }: ControlProps): VNode | null {
   const question = result?.file?.questions?.find(({ topic }) => topic === "rota_cell");
-  const open = question?.values.filter((value) => !value.meaning);
+  const open = question?.values.filter(({ value, meaning }) => value && !meaning);
   if (!question || !open?.length) return null;
   const answer = (value: string, input: HTMLInputElement): void => {
     if (input.value && input.reportValidity()) choose({ means: [...(choices.means ?? []), `${question.header}:${value}=${input.value}`] });

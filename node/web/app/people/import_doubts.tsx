@@ -6,7 +6,7 @@ import { useId, useRef } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import type { Choices, ControlProps, Reading } from "./import_choices";
 import { answerText, doubtText, exampleText } from "./import_doubt_texts";
-import { Questions, Values } from "./import_questions";
+import { Questions, questionsOf, Values } from "./import_questions";
 import { cell, Extent, heading, label, stake } from "./import_result";
 import { meaning, t } from "./import_texts";
 
@@ -132,7 +132,7 @@ function Card({ doubt, all, result, choices, choose }: ControlProps & { doubt: D
   const group = useId();
   const { code, column = "", examples } = doubt;
   const current = chosen(choices, doubt);
-  const question = code === "unexplained" ? result?.file?.questions?.find(({ header }) => header === column) : undefined;
+  const question = code === "unexplained" ? questionsOf(result).find(({ header }) => header === column) : undefined;
   const pick = (choice: Choice): void => {
     // A parameter that also answers another doubt stays, unless it would override the new answer.
     const isShared = all.some((other) => other !== doubt && chosen(choices, other)?.value === current?.value);
@@ -181,7 +181,8 @@ const keyOf = ({ code, column = "" }: Doubt): string => `${code} ${column}`;
 
 export function Doubts(props: ControlProps): VNode {
   const { result, choices } = props;
-  const { questions = [], recalled: options = [] } = result?.file ?? {};
+  const questions = questionsOf(result);
+  const options = result?.file?.recalled ?? [];
   // A doubt comes twice if the company remembers its answer for only some values. The open part then replaces the other.
   const latest = new Map(
     doubtsOf(props)

@@ -8,11 +8,27 @@ import { Field } from "../lib/form";
 import { kindName } from "../requests/kinds";
 import { calendarText } from "../settings/calendar-texts";
 import type { ControlProps } from "./import_choices";
-import { heading } from "./import_result";
+import { heading, type Result } from "./import_result";
 import { meaning, t } from "./import_texts";
 
 type Question = Schemas["FileQuestion"];
 type Props = Pick<ControlProps, "choices" | "choose">;
+
+/**
+ * Returns a file's questions without the empty cells that no row waits for. The node lists those as an open value even where a row needs
+ * none, as on a free day of a rota. They matter only if more rows are held back than the other open values account for.
+ */
+export function questionsOf(result?: Result): Question[] {
+  return (result?.file?.questions ?? []).flatMap((question) => {
+    const doubts = result?.doubts?.filter(({ code, column }) => code === "unexplained" && column === question.header) ?? [];
+    const filled = question.values.filter(({ value, meaning: known }) => value && !known);
+    const emptyWaits = sumOfRows(doubts) > sumOfRows(filled);
+    const values = question.values.filter(({ value, meaning: known }) => value || known || emptyWaits);
+    return values.length ? [{ ...question, values }] : [];
+  });
+}
+
+const sumOfRows = (list: { rows: number }[]): number => list.reduce((sum, { rows }) => sum + rows, 0);
 
 const nameOf = ({ name, label }: Schemas["FileMeaning"]): string =>
   label ?? calendarText.maybe(name) ?? meaning.maybe(name) ?? kindName(name.replace(/^as:/, ""));
