@@ -49,6 +49,10 @@ type Error struct {
 	Message    string   `json:"message"`
 	Candidates []string `json:"candidates,omitempty"` // the headers, sheets or date orders to choose from
 
+	// Matched and Sheets accompany a header that lacks columns, so that a page can ask for everything that is open at once.
+	Matched map[string]string `json:"matched,omitempty"` // the header of each column that was found
+	Sheets  []string          `json:"sheets,omitempty"`
+
 	// Held says that the row is not wrong, but waits for the answer to the doubt with this code.
 	Held bool `json:"held,omitzero"`
 

@@ -195,6 +195,10 @@ func newHeader(r record, s scanner, schema Schema, mapped map[string]string, ign
 	h.knownWords = h.countKnownWords(schema, mapped)
 	h.match(schema, mapped)
 	if err := h.missing(schema, mapped); err != nil {
+		err.Matched = make(map[string]string)
+		for _, m := range h.matches {
+			err.Matched[m.Column] = m.Header
+		}
 		h.err = err
 	}
 	return h

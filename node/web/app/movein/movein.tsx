@@ -32,13 +32,14 @@ function Codes({ result, choices, choose }: ControlProps): VNode | null {
 export function MoveInControls(props: ControlProps): VNode {
   const { kind, fault, result, choices, choose } = props;
   const dateLabel = kind === "wages" ? "rateDate" : kind === "shifts" ? "firstDate" : "balanceDate";
+  const lacksDate = fault?.code === "needs_date" || (kind === "balances" && fault?.candidates && !fault.matched?.date);
   const pick = (input: HTMLInputElement): void => {
     if (input.value && input.validity.valid) choose({ date: input.value });
   };
   return (
     <>
       <Codes {...props} />
-      {(kind === "wages" || choices.date || fault?.code === "needs_date") && (
+      {(kind === "wages" || choices.date || lacksDate) && (
         <Field label={t(dateLabel)}>
           <input type="date" min="2000-01-01" max="2199-12-31" onChange={(event) => pick(event.currentTarget)} />
         </Field>

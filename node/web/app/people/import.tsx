@@ -5,13 +5,14 @@ import type { ComponentChildren, VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { call, type Params, Refusal, refresh, useLoad } from "../lib/api";
 import { Form, Message } from "../lib/form";
+import { locale } from "../lib/text";
 import { Dialog, Loaded, toast } from "../lib/ui";
 import { brokenRule, word } from "../lib/words";
 import { MoveInControls } from "../movein/movein";
 import { HolidayPreview } from "../settings/calendar";
 import { Effect } from "../settings/effect";
 import { ImpactNote } from "../settings/impact";
-import { type Choices, Controls, fields, type Kind, type Reading } from "./import_choices";
+import { type Choices, Controls, fields, type Kind, missingColumns, type Reading } from "./import_choices";
 import { asBadges, badgeWord, hasManyPINs, partWord, storeInSmallParts, wholeOrInParts } from "./import_people";
 import { Detail, faulty, label, Outcome, Preview, type Result } from "./import_result";
 import { fault, t } from "./import_texts";
@@ -81,14 +82,25 @@ export function asReading(error: unknown): Reading {
   return { fault: cause };
 }
 
-export function Question({ kind, cause }: { kind: Kind; cause: NonNullable<Reading["fault"]> }): VNode | null {
+/** Asks for everything that is missing before a file can be read, or says why it cannot be. */
+export function Question({ kind, cause, choices }: { kind: Kind; cause: NonNullable<Reading["fault"]>; choices: Choices }): VNode | null {
   if (cause.code === "unknown_encoding") return null; // it is asked like a doubt
-  const field = label(cause.column ?? (kind === "employees" ? "name" : "date"));
-  const text = fault.maybe(cause.code, { field, value: cause.value ?? "" });
+  const either = new Intl.ListFormat(locale(), { type: "disjunction" });
+  const missing = missingColumns(kind, choices, cause).map((group) => either.format(group.map((name) => label(name))));
+  const lines = missing.map((field) => fault("missing_column", { field }));
+  const text = cause.code !== "missing_column" && fault.maybe(cause.code, { field: label(cause.column), value: cause.value ?? "" });
+  if (text) lines.unshift(text);
+
+  const isExact = lines.length > 0;
+  if (!isExact && !cause.candidates && cause.code !== "bad_option") lines.push(fault("unreadable"));
+  if (cause.sheets && cause.sheets.length > 1 && !choices.sheet) lines.unshift(fault("ambiguous_sheet"));
   return (
-    <p role="alert" class={cause.candidates || cause.code === "needs_date" ? "notice info" : "notice bad"}>
-      {text ?? (cause.code !== "bad_option" && fault("unreadable"))} {!text && <Detail text={cause.message} />}
-    </p>
+    <div role="alert" class={cause.candidates || cause.code === "needs_date" ? "notice info" : "notice bad"}>
+      {lines.map((line) => (
+        <div key={line}>{line}</div>
+      ))}
+      {!isExact && <Detail text={cause.message} />}
+    </div>
   );
 }
 
@@ -176,7 +188,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
     <Loaded from={{ ...loaded, data: last.current }}>
       {({ result, fault: cause }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
-          {cause && <Question kind={kind} cause={cause} />}
+          {cause && <Question kind={kind} cause={cause} choices={choices} />}
           {result?.file && <Preview file={result.file} />}
           {badges && <p class="notice info">{badgeWord("follow", { header: badges })}</p>}
           <Controls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />

@@ -22,6 +22,32 @@ export const fields = {
 
 export type Kind = keyof typeof fields;
 
+const person = ["employee", "name", "first_name", "last_name", "user", "payroll_id", "id"];
+
+/**
+ * Each kind of file needs one column from each of its groups. The node names only the first column that it misses, so the page uses
+ * these to ask for all of them at once. They never stop a file that the node accepts.
+ */
+const needs: Record<Kind, string[][]> = {
+  punches: [person, ["in", "time"], ["out", "time"]],
+  employees: [["employee"], ["name", "first_name", "last_name", "active_to"]],
+  badges: [["badge"], person],
+  shifts: [person, ["date", "start_time"], ["start_time", "shift"], ["end_time", "shift"]],
+  balances: [person, ["balance"]],
+  wages: [person, ["hourly", "annual_salary", "monthly_salary", "weekly_salary", "salary", "rate"]],
+  assignments: [person, ["schedule"], ["from"]],
+  holidays: [["date"], ["name"]],
+  absences: [person, ["kind"], ["from", "date"], ["to", "date"]],
+};
+
+/** Returns the columns to ask for, each with its most usual alternative. */
+export function missingColumns(kind: Kind, choices: Choices, fault: Reading["fault"]): string[][] {
+  if (!fault?.candidates || !["missing_column", "no_header"].includes(fault.code)) return [];
+  const has = (name: string): boolean => Boolean(fault.matched?.[name] || (name === "employee" && choices.ids_from_names));
+  const groups = needs[kind].filter((group) => !group.some(has)).map((group) => group.slice(0, 2));
+  return fault.column && !groups.flat().includes(fault.column) ? [[fault.column], ...groups] : groups;
+}
+
 export interface Choices {
   map: Record<string, string>;
   ignore?: string[];
@@ -54,13 +80,14 @@ export function Select(props: {
   label: string;
   value?: string;
   empty?: string;
+  missing?: boolean;
   options: string[];
   name(option: string): string;
   pick(value: string): void;
 }): VNode {
   return (
     <Field label={props.label}>
-      <select value={props.value ?? unset} onChange={(event) => props.pick(event.currentTarget.value)}>
+      <select value={props.value ?? unset} aria-invalid={props.missing} onChange={(event) => props.pick(event.currentTarget.value)}>
         {props.value === undefined && <option value={unset}>{props.empty ?? t("choose")}</option>}
         {[...new Set(props.options.concat(props.value ?? []))].map((option) => (
           <option key={option} value={option}>
@@ -89,9 +116,11 @@ function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode 
   const all = file?.fields ?? fields[kind];
   const usual = fields[kind].filter((name) => all.includes(name));
   const further = all.toSorted((a, b) => a.replace(/\D+/, "").localeCompare(b.replace(/\D+/, ""))); // such as in2, after the others
-  const names = fault?.column ? [fault.column] : [...new Set([...usual, ...further])];
+  const missing = missingColumns(kind, choices, fault).flat();
+  const ambiguous = fault?.code === "ambiguous_column" ? fault.column : undefined;
+  const names = ambiguous ? [ambiguous] : [...new Set([...usual, ...further, ...Object.keys(choices.map), ...missing])];
   const current = (name: string): string | undefined =>
-    choices.map[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
+    choices.map[name] ?? fault?.matched?.[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
   const pick = (name: string, header: string): void => {
     const others = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
     const ignore = choices.ignore?.filter((other) => other !== header) ?? [];
@@ -109,7 +138,8 @@ function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode 
               key={name}
               label={label(name, file)}
               value={current(name)}
-              empty={fault?.column ? undefined : t("automatic")}
+              empty={ambiguous || missing.includes(name) ? undefined : t("automatic")}
+              missing={missing.includes(name)}
               options={[...headers, ""]}
               name={(header) => heading(header) || t("unused")}
               pick={(header) => pick(name, header)}
@@ -122,7 +152,9 @@ function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode 
 
 export function Controls(props: ControlProps): VNode {
   const { kind, choices, choose, result, fault } = props;
-  const sheets = (fault?.code === "ambiguous_sheet" ? fault.candidates : result?.file?.sheets) ?? [];
+  const sheets = (fault?.code === "ambiguous_sheet" ? fault.candidates : (fault?.sheets ?? result?.file?.sheets)) ?? [];
+  // Columns that were matched before any sheet could be read are meant for the sheet that is chosen now.
+  const keepsColumns = Boolean(fault) && !choices.sheet;
   const lacksIds =
     (fault?.code === "missing_column" && fault.column !== "name") ||
     result?.refused.some((line) => line.field === "employee" && !line.fault?.held);
@@ -135,7 +167,7 @@ export function Controls(props: ControlProps): VNode {
           value={choices.sheet ?? result?.file?.sheet}
           options={sheets}
           name={String}
-          pick={(sheet) => choose({ sheet, map: {}, ignore: [], means: [], answer: [] })}
+          pick={(sheet) => choose({ sheet, map: keepsColumns ? choices.map : {}, ignore: [], means: [], answer: [] })}
         />
       )}
       <Doubts {...props} />

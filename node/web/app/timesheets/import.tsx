@@ -27,7 +27,7 @@ const mostCorrections = 1000; // in one request
 const maxStalls = 5; // batches in a row that settle nothing
 
 /** Faults whose usual words are about rosters. */
-const reworded: Record<string, string> = { missing_column: "no_header", too_large: "too_many_punches" };
+const reworded: Record<string, string> = { too_large: "too_many_punches" };
 
 export function PunchesDialog({ onClose }: { onClose(): void }): VNode {
   return (
@@ -225,7 +225,7 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     <Loaded from={{ ...loaded, data: last.current }}>
       {({ read, result, fault: cause }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
-          {cause && <Question kind="punches" cause={{ ...cause, code: (!cause.column && reworded[cause.code]) || cause.code }} />}
+          {cause && <Question kind="punches" cause={{ ...cause, code: reworded[cause.code] ?? cause.code }} choices={choices} />}
           {conflicts > 0 && (
             <p role="alert" class="notice bad">
               {t("outdated")}

@@ -1,0 +1,93 @@
+package e2e_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// omits checks that the finished preview of an import lacks a text.
+func (p *tab) omits(text string) {
+	p.Helper()
+	p.await(`document.querySelector("dialog[open] [aria-busy=false]")`)
+	if shown := js[string](p, `document.querySelector("dialog[open]").innerText`); strings.Contains(shown, text) {
+		p.Errorf("the import shows %q: %s", text, shown)
+	}
+}
+
+func TestAnImportNamesTheCauseOfARefusedRow(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/board/timesheets", s.token)
+	p.hit("Import punches")
+	p.dropFile("Employee ID,Date,In,Out,Pay Code\nanna," + s.DateIn(-3) + ",9:00,17:00,PTO\n")
+	p.sees("is not work; enter it as an absence")
+	p.omits("other times")
+
+	p = s.open("/board/people", s.token)
+	p.importFor("balances")
+	p.dropFile("Employee ID,Balance,Date\nanna,10,2020-11-25\n")
+	p.answer("carried into the next year", "Import them anyway")
+	p.sees("two years")
+	p.omits("missing or not valid")
+	p.sound()
+}
+
+func TestAnImportAsksForTheSheetAndAllMissingColumnsAtOnce(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	book := excelize.NewFile()
+	for _, sheet := range []string{"Sheet1", "Granted"} {
+		_, err := book.NewSheet(sheet)
+		err = errors.Join(err,
+			book.SetSheetRow(sheet, "A1", &[]string{"Employee", "Why", "Away", "Back"}),
+			book.SetSheetRow(sheet, "A2", &[]string{"anna", "sick", s.NextMarch(3), s.NextMarch(4)}))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	file, err := book.WriteToBuffer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := s.open("/board/people", s.token)
+	p.importFor("absences")
+	p.dropBytes(file.Bytes())
+	p.sees("Which column holds “Type”? Which column holds “From or Date”? Which column holds “To or Date”?")
+	p.sound()
+	p.enter("Type", "Why")
+	p.enter("From", "Away")
+	p.enter("To", "Back")
+	p.enter("Sheet", "Granted") // the columns stay matched, even if the sheet is chosen last
+	p.sees("Import 1 row")
+}
+
+func TestAnImportOfBalancesAsksForTheirDateWithTheColumns(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/board/people", s.token)
+	p.importFor("balances")
+	p.dropFile("Employee ID,Pot\nanna,10\n")
+	p.sees("Which column holds “Balance”?")
+	p.enter("Balances as of", s.DateIn(0))
+	p.enter("Balance", "Pot")
+	p.await(`document.querySelector(".import-preview")`)
+}
+
+func TestAnImportDoesNotAskAboutEmptyCellsThatHoldNothingBack(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/board/rota", s.token)
+	p.hit("Import")
+	header := "Employee ID," + s.DateIn(7) + "," + s.DateIn(8) + "\n"
+	p.dropFile(header + "anna,09:00-17:00,\n")
+	p.sees("Import 1 row")
+	p.omits("Empty (1 row)")
+	p.omits("Or the times for")
+
+	p.dropFile(header + "anna,Q,\n")
+	p.sees("Or the times for “Q”")
+	p.omits("Empty (1 row)")
+}
