@@ -100,7 +100,7 @@ func TestBadgesCountForTheirHolders(t *testing.T) {
 		}
 
 		// A line for a new holder counts before the line of the former one has its end.
-		r.imports("badges", "badge,employee,from\n"+two+",carl,"+at(9).Format(time.RFC3339)+"\n", 1, 0, 0, 0)
+		r.answering("badge_overlap=keep").imports("badges", "badge,employee,from\n"+two+",carl,"+at(9).Format(time.RFC3339)+"\n", 1, 0, 0, 0)
 		for id, n := range map[string]int{"ben": 3, "carl": 1} {
 			await(t, "both holders are folded: "+id, has(id, n))
 		}

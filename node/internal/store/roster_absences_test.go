@@ -55,6 +55,7 @@ func TestRosterAbsenceChangesOnlyWhatItOverlaps(t *testing.T) {
 		r, random := s.rosterOf(s.company("us-east")), rand.New(rand.NewPCG(1, 2))
 		files := [][]string{{"full"}, {"first_half"}, {"second_half"}, {"first_half", "second_half"}, {"second_half", "first_half"}}
 		model := map[string]string{} // part to kind
+		replace := rosterfile.FileOptions{Answers: []string{"replaces_leave=keep"}}
 		for range 60 {
 			file, parts := absenceHeader, files[random.IntN(len(files))]
 			for _, part := range parts {
@@ -68,7 +69,7 @@ func TestRosterAbsenceChangesOnlyWhatItOverlaps(t *testing.T) {
 				}
 				file += fmt.Sprintf("anna,2026-06-01,%s,%s,%s\n", kind, part, remove)
 			}
-			if _, err := r.importIn(nil).File(s.ctx, roster.Absences, strings.NewReader(file), rosterfile.FileOptions{}); err != nil {
+			if _, err := r.importIn(nil).File(s.ctx, roster.Absences, strings.NewReader(file), replace); err != nil {
 				t.Fatal(err)
 			}
 			var want []string

@@ -23,7 +23,9 @@ func TestRosterAsksAboutUnknownNames(t *testing.T) {
 			{roster.Settings, `{"zone":"UTC","calendar":"berlin"}`, ""}, // holidays usually come later
 			{roster.Schedules, fmt.Sprintf(schedule, "bavaria"), ""},
 			{roster.Absences, "employee,date,kind,remove\n04711,2026-06-01,leave,\n04712,2026-06-01,leave,\ngone,2026-06-01,leave,yes\n",
-				`line 3: employee "04712" is not in the roster; did you mean "04711"?`},
+				`line 3: employee "04712" is not in the roster`}, // a neighbouring number is another person's
+			{roster.Absences, "employee,date,kind\n04711-,2026-06-02,leave\n",
+				`line 2: employee "04711-" is not in the roster; did you mean "04711"?`},
 			{roster.Badges, "badge,employee\nA1,zoe\n", `line 2: employee "zoe" is not in the roster`},
 			{roster.Assignments, "employee,schedule,from\n04711,Office,2026-07-01\n04711,,2026-08-01\n04711,office,2026-09-01\n",
 				`line 2: schedule "Office" does not exist; did you mean "office"?`},
@@ -39,7 +41,7 @@ func TestRosterAsksAboutUnknownNames(t *testing.T) {
 				got, err = in.File(s.ctx, c.kind, strings.NewReader(c.file), rosterfile.FileOptions{})
 			}
 			text := strings.Join(got.Findings.Lines(got.Unit), "\n")
-			if err != nil || len(got.Refused) != got.Held || (got.Held == 1) != (c.want != "") || !strings.Contains(text, c.want) {
+			if err != nil || len(got.Refused) != got.Held || (got.Held == 1) != (c.want != "") || !strings.Contains(text+"\n", c.want+"\n") {
 				t.Errorf("%s: %s, %s, %v; want it stored apart from the doubt %q", c.file, &got, text, err, c.want)
 			}
 		}

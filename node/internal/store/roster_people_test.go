@@ -15,7 +15,8 @@ func TestPeopleOfAKiosk(t *testing.T) {
 		r := s.rosterOf(s.company("us-east"))
 		r.imports("employees", "employee;name;active_from;active_to;pin\nanna;Anna;;;1234\nben;Ben;2026-03-01;;\ncarl;Carl;;2026-06-30;\ndora;Dora;2199-01-01;;\n", 4, 0, 0, 0)
 		// T1 has a number of its own for Anna. Her first card has passed to Ben, and Carl has left with his.
-		r.imports("badges", "badge;employee;from;to\n@@T1@7;anna;;\n04A1;anna;;\n04A1;ben;2026-06-01;\n04A2;anna;;\n04A3;carl;;\n04A4;ben;;2026-06-01\n", 6, 0, 0, 0)
+		r.answering("badge_overlap=keep").imports("badges",
+			"badge;employee;from;to\n@@T1@7;anna;;\n04A1;anna;;\n04A1;ben;2026-06-01;\n04A2;anna;;\n04A3;carl;;\n04A4;ben;;2026-06-01\n", 6, 0, 0, 0)
 		read := func(q roster.PeopleQuery) string {
 			t.Helper()
 			q.Company = r.change.Company

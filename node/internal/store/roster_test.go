@@ -21,12 +21,21 @@ type rosterOf struct {
 	*testStore
 	db     *DB
 	change roster.Change
+	// answers are given to the doubts of imports.
+	answers []string
 }
 
 func (s *testStore) rosterOf(company string) *rosterOf {
 	s.tb.Helper()
 	db := s.mustOpenWith(testConfig(s.server.URLAs(OperatorRole, s.server.Name, "us-east")), testDeps())
-	return &rosterOf{s, db, roster.Change{Company: company, Today: mustDate(s.tb, "2026-06-15")}}
+	return &rosterOf{testStore: s, db: db, change: roster.Change{Company: company, Today: mustDate(s.tb, "2026-06-15")}}
+}
+
+// answering returns a copy whose imports give these answers, such as "badge_overlap=keep".
+func (r *rosterOf) answering(answers ...string) *rosterOf {
+	with := *r
+	with.answers = answers
+	return &with
 }
 
 func mustDate(tb testing.TB, s string) attendance.Date {
@@ -49,7 +58,7 @@ func (r *rosterOf) imports(kind roster.Kind, file string, created, changed, unch
 	if err != nil {
 		r.tb.Fatal(err)
 	}
-	got, err := r.importIn(loc).File(r.ctx, kind, strings.NewReader(file), rosterfile.FileOptions{})
+	got, err := r.importIn(loc).File(r.ctx, kind, strings.NewReader(file), rosterfile.FileOptions{Answers: r.answers})
 	if err != nil || got.Created != created || got.Changed != changed || got.Unchanged != unchanged || len(got.Refused) != refused {
 		r.tb.Fatalf("%s: %s, %v, %v; want %d created, %d changed, %d unchanged, %d refused", kind, &got, got.Refused, err, created, changed,
 			unchanged, refused)
@@ -117,7 +126,7 @@ func TestRosterImports(t *testing.T) {
 // TestRulesDoNotReachOldDays imports rules from dates before today, before and after the first day with a punch.
 func TestRulesDoNotReachOldDays(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
-		r := s.rosterOf(s.company("us-east"))
+		r := s.rosterOf(s.company("us-east")).answering("unknown_schedule=keep")
 		r.imports("assignments", "employee,schedule,from\nanna,office,2026-01-01\n", 1, 0, 0, 0) // no day can change
 		const day = `INSERT INTO days (crdb_region, company_id, work_date, employee_id, revision, seq, status, fold_version, zone_version, punches,
 			digest, rules, folded_at, document) VALUES ('us-east', $1, '2026-06-01', 'anna', 1, 1, 'off', 1, '', 0, '', '', now(), '{}')`
@@ -207,7 +216,8 @@ func TestAReadRosterCanBeImportedAgain(t *testing.T) {
 		}
 		r.imports(roster.Employees, "employee;name;team;active_from;pin\nanna;Anna;kitchen;2026-03-01;1234\nben;Ben;;;\n", 2, 0, 0, 0)
 		r.imports(roster.Badges, "badge,employee,from,to\n@@T1@7,anna,,2026-05-31\n@@T1@7,ben,2026-06-01,\n", 2, 0, 0, 0)
-		r.imports(roster.Assignments, "employee,schedule,from\nanna,office,2026-01-01\nben,,2026-01-01\n", 2, 0, 0, 0)
+		r.answering("unknown_schedule=keep").imports(roster.Assignments,
+			"employee,schedule,from\nanna,office,2026-01-01\nben,,2026-01-01\n", 2, 0, 0, 0)
 		r.imports(roster.Holidays, "calendar,date,name\nde,2026-12-25,Weihnachten\nde,2026-12-24,Heiligabend\n", 2, 0, 0, 0)
 		r.imports(roster.Absences, "employee,date,kind\nanna,2026-06-01,sick\nben,2026-06-02,leave\n", 2, 0, 0, 0)
 		in := r.importIn(time.UTC)
