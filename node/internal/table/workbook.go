@@ -71,6 +71,7 @@ func (r *Reader) openWorkbook(ctx context.Context, data string, schema Schema, o
 	}
 	if r.header.err != nil {
 		r.header.err.Message += " (sheet " + strconv.Quote(chosen.name) + ")"
+		r.header.err.Sheets = w.sheetNames()
 	}
 	r.report.Format = formatXLSX
 	r.report.Sheet = chosen.name

@@ -55,12 +55,12 @@ func TestAnImportAsksForTheSheetAndAllMissingColumnsAtOnce(t *testing.T) {
 	p := s.open("/board/people", s.token)
 	p.importFor("absences")
 	p.dropBytes(file.Bytes())
-	p.sees("Which column holds “Type”? Which column holds “From or Date”? Which column holds “To or Date”?")
+	p.sees("Which sheet do you want to import? Which column holds “Type”? Which column holds “From or Date”? Which column holds “To or Date”?")
 	p.sound()
 	p.enter("Type", "Why")
 	p.enter("From", "Away")
+	p.enter("Sheet", "Granted") // the columns that are matched stay so
 	p.enter("To", "Back")
-	p.enter("Sheet", "Granted") // the columns stay matched, even if the sheet is chosen last
 	p.sees("Import 1 row")
 }
 
