@@ -201,8 +201,8 @@ func (r *Reader) survey(ctx context.Context, maxRows int) error {
 	r.report.serials = r.dates.serials.note()
 	r.report.DateOrder = r.dates.order()
 	if doubtful && r.report.DateOrder == "" {
-		remembered := r.settle("date_order", "")
-		r.dates.usual = cmp.Or(r.opts.UsualOrder, DateOrder(remembered))
+		remembered := DateOrder(r.settle("date_order", ""))
+		r.dates.usual = cmp.Or(r.opts.UsualOrder, remembered)
 		r.report.DateOrder = r.dates.usual
 	}
 	if r.opts.DateOrder != "" {
