@@ -20,7 +20,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -241,7 +240,7 @@ func (c *holidayCountry) add(ctx context.Context, out io.Writer, in rosterfile.I
 	if err := csv.NewWriter(&file).WriteAll(rows); err != nil {
 		return err
 	}
-	result, err := in.File(ctx, roster.Holidays, &file, rosterfile.FileOptions{Options: table.Options{Answers: []string{"unknown_calendar=keep"}}})
+	result, err := in.File(ctx, roster.Holidays, &file, rosterfile.FileOptions{Answers: []string{"unknown_calendar=keep"}})
 	fmt.Fprintln(out, &result)
 	return firstRefusal(&result, err)
 }

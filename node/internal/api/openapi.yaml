@@ -9184,6 +9184,8 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
+        matched: {type: object, additionalProperties: {type: string}, description: "If columns are missing, the header of each column that was found."}
+        sheets: {type: array, items: {type: string}, description: "If a workbook's header is at fault, all its sheets."}
         held: {type: boolean, description: The line is held back by the doubt with this code.}
     TraceID:
       type: string

@@ -107,7 +107,7 @@ func (e *dateEvidence) ask(readings [len(orders)]string, text string) string {
 		}
 	}
 	e.doubt = []Finding{doubt}
-	return readings[best]
+	return readings[max(best, 0)]
 }
 
 // order returns the one order that is left for all separators, or "".

@@ -67,7 +67,7 @@ func readOnce[T any](ctx context.Context, company string, read func(context.Cont
 // returns an error only if reading from the store has failed.
 func (v *resolver) resolve(r *row) error {
 	if v == nil || r.cells == nil || (r.err != nil && !table.IsSkipping(r.err)) {
-		return nil //nolint:nilerr // the row keeps it
+		return nil
 	}
 	var employee string
 	var found []table.Finding
