@@ -159,19 +159,22 @@ func (v *Visitor) send(ctx context.Context, stop Stop, caller, request, body str
 	return judge(stop, got.StatusCode, string(text))
 }
 
-// judge returns the body of a response that succeeded. An import that refuses a row counts as a failure.
+// judge returns the body of a response that succeeded. An import that refuses a row counts as a failure, but a dry run may have doubts.
 func judge(stop Stop, status int, body string) (string, error) {
 	var result struct {
 		Code    punch.Code
 		Refused []any
+		Held    int
+		DryRun  bool `json:"dry_run"`
 	}
 	_ = json.Unmarshal([]byte(body), &result) // not every response is JSON
+	onlyAsks := result.DryRun && result.Held == len(result.Refused)
 	switch {
 	case stop.Withholds && status == http.StatusServiceUnavailable && result.Code == punch.Upgrading:
 		return "", nil
 	case stop.Withholds:
 		return "", fmt.Errorf("%d %.300s; want 503 with the code %s", status, strings.TrimSpace(body), punch.Upgrading)
-	case status >= http.StatusMultipleChoices || len(result.Refused) > 0:
+	case status >= http.StatusMultipleChoices || (len(result.Refused) > 0 && !onlyAsks):
 		return "", fmt.Errorf("%d %.300s", status, strings.TrimSpace(body))
 	default:
 		return body, nil

@@ -75,7 +75,7 @@ var errands = []errand{
 	}},
 	{"planning a month", []step{
 		hire,
-		{line: "POST /v1/shifts/import", body: "employee,{8}\n{name},07:15-15:00\n"}, // it becomes a draft
+		{line: "POST /v1/shifts/import", body: "employee,date,shift,break\n{name},{8},07:15-15:00,0\n"}, // it becomes a draft
 		{line: "POST /v1/shifts/publish", body: `{"employees":["{name}"],"week":"{8}"}`, leaves: rotaHas("8", "07:15")},
 		{line: "POST /v1/shifts/copy", body: `{"employees":["{name}"],"week":"{15}"}`, leaves: rotaHas("15", "07:15")},
 		{line: "POST /v1/shifts/pattern", body: `{"employees":["{name}"],"schedule":"late","from":"{30}"}`, leaves: rotaHas("30", "13:00")},
