@@ -128,7 +128,7 @@ func TestHeldRowsAreDismissedByThoseWhoMayImportThem(t *testing.T) {
 	}
 	s.wantHeld(0, "0 rows, 0 hours")
 	s.wantHeld(-40, "1 rows, 8 hours, shifts/ana/ANA")
-	entries := Call[struct{ Entries []object }](s, s.Token, "GET /v1/history?kind=held_rows_dismissed", nil, 200).Entries
+	entries := Call[struct{ Entries []object }](s, s.Token, "GET /v1/history?fresh=1&kind=held_rows_dismissed", nil, 200).Entries
 	if len(entries) != 4 || entries[0]["actor"] != "max" {
 		t.Errorf("the history has %v, want four dismissals, the last by max", entries)
 	}
