@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"slices"
 	"strings"
@@ -84,11 +85,13 @@ func (db *DB) Imports(ctx context.Context, home string, q ImportQuery) (list []*
 	return slices.DeleteFunc(list, func(r *undo.Record) bool { return r == nil }), err
 }
 
-// importSummariesSQL adds up the records of each import, so that their ids stay in the database. The base64 of n ids has
-// 64n/3 characters and a little padding. Times are in UTC, so without the final Z their texts are in order.
+const importedIDs = `split_part(split_part(t.document, '"punches":"', 2), '"', 1)`
+
+// importSummariesSQL adds up the records of each import, so that their ids stay in the database. The lengths of their base64, with and
+// without its padding, give their number. Times are in UTC, so without the final Z their texts are in order.
 var importSummariesSQL = `SELECT t.name, max(split_part(split_part(substr(t.document, 1, 200), '"made_at":"', 2), 'Z', 1)) AS made_at,
 		min(` + importMember("from") + `), max(` + importMember("date") + `), count(*),
-		sum(div(length(split_part(split_part(t.document, '"punches":"', 2), '"', 1)) * 3, 64))::int8,
+		sum(length(` + importedIDs + `)), sum(length(replace(` + importedIDs + `, '=', ''))),
 		count(*) FILTER (WHERE strpos(t.document, '"undone":true') = 0)` +
 	importsFrom + ` AND t.name LIKE $4::text GROUP BY t.name ORDER BY made_at DESC, t.name LIMIT $5`
 
@@ -96,14 +99,15 @@ var importSummariesSQL = `SELECT t.name, max(split_part(split_part(substr(t.docu
 func (db *DB) ImportSummaries(ctx context.Context, home, company, id string, limit int) (list []undo.Summary, err error) {
 	scan := func(row pgx.CollectableRow) (s undo.Summary, err error) {
 		var madeAt, first, last string
-		var counting int
-		if err := row.Scan(&s.Import, &madeAt, &first, &last, &s.People, &s.Punches, &counting); err != nil {
+		var padded, unpadded, counting int
+		if err := row.Scan(&s.Import, &madeAt, &first, &last, &s.People, &padded, &unpadded, &counting); err != nil {
 			return s, err
 		}
 		var from, to attendance.Date
 		err = errors.Join(s.MadeAt.UnmarshalText([]byte(madeAt+"Z")), from.UnmarshalText([]byte(first)), to.UnmarshalText([]byte(last)))
 		s.SetDates(from, to)
 		s.Import = strings.TrimPrefix(s.Import, importPrefix)
+		s.Punches = (base64.RawStdEncoding.DecodedLen(padded) - (padded - unpadded)) / len(punch.ID{})
 		s.Undone = counting == 0
 		return s, err
 	}
