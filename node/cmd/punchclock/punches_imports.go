@@ -66,13 +66,14 @@ func (c *listImportsCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(w, "ID\tWHEN\tFROM\tTO\tPEOPLE\tPUNCHES\tSTATE")
+	// A record is stored before its punches are sent, so it tells what the file had, and not whether the import was completed.
+	fmt.Fprintln(w, "ID\tFROM\tTO\tPEOPLE\tPUNCHES IN FILE\tLAST STEP")
 	for _, s := range latest {
-		state := "imported"
+		state := "started"
 		if s.Undone {
 			state = "undone"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%d\t%d\t%s\n", s.Import, s.MadeAt.Format(time.RFC3339), s.From, s.To, s.People, s.Punches, state)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s at %s\n", s.Import, s.From, s.To, s.People, s.Punches, state, s.MadeAt.Format(time.RFC3339))
 	}
 	if len(latest) == punchfile.MaxListed {
 		fmt.Fprintf(w, "only the latest %d imports are listed; undo an older one with its file\n", punchfile.MaxListed)

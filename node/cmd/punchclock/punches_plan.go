@@ -40,6 +40,8 @@ func (in *punchImport) settleFile(ctx context.Context, f *punchfile.File) (*punc
 	switch {
 	case err != nil && in.mode == undo.Undo:
 		return plan, unfinished("nothing was taken back", err)
+	case errors.As(err, new(*table.Error)):
+		return plan, err
 	case err != nil:
 		return plan, unfinished("nothing was changed, because the file could not be compared with earlier imports", err)
 	}

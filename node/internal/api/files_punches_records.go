@@ -148,6 +148,8 @@ func planError(err error) error {
 		return &punch.Error{Code: punch.Conflict, Field: "undo", Message: err.Error()}
 	case errors.Is(err, punchfile.ErrNoImport):
 		return &punch.Error{Code: punch.NotFound, Field: "undo", Message: err.Error()}
+	case fileFault(err) != nil:
+		return importError(err)
 	case errors.Is(err, undo.ErrTangled):
 		return importError(&table.Error{Code: "tangled", Message: err.Error()})
 	}

@@ -13,7 +13,8 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-// HeldRows stores the rows that an import has held back, and deletes those that it has released. A row in both lists stays.
+// HeldRows stores the rows that an import has held back, and deletes those that it has released. A row in both lists stays, and so
+// do the actor's own rows.
 //
 // The audit entries of this file have counts but no ids, because an id need not be anybody's, and no erasure would find it there.
 type HeldRows struct{ Put, Gone []held.Row }
@@ -55,7 +56,9 @@ func (h HeldRows) needs() (Needs, error) {
 func (h HeldRows) decide(d *decision) error {
 	var stored, released int
 	for _, r := range h.Gone {
-		released += d.next.Held.Remove(r.Key(), r.Date, r.Date)
+		if !d.isOwnHeld(r.Employee) {
+			released += d.next.Held.Remove(r.Key(), r.Date, r.Date)
+		}
 	}
 	for _, r := range h.Put {
 		r.MadeAt = d.stored.Now
@@ -73,8 +76,13 @@ func (h HeldRows) decide(d *decision) error {
 	return nil
 }
 
-// HeldDismissal takes the held rows of some dates off the checklist. It leaves the kinds that the actor may not import, and her own
-// rows unless she may approve her own pay, because a row that is never imported can be an unpaid absence or a shorter day.
+// isOwnHeld reports whether the rows of an employee must be left to somebody else than the actor, because a row that is never imported
+// can be an unpaid absence or a shorter day.
+func (d *decision) isOwnHeld(employee string) bool {
+	return employee != "" && d.By.Is(employee) && !d.selfApproval()
+}
+
+// HeldDismissal takes the held rows of some dates off the checklist. It leaves the kinds that the actor may not import, and her own rows.
 type HeldDismissal struct {
 	From, To attendance.Date
 	Kind     string    // empty for all kinds
@@ -104,7 +112,6 @@ func (h HeldDismissal) decide(d *decision) error {
 		return punch.Errorf(punch.Forbidden, "only somebody who may import %s may dismiss their rows", h.Kind)
 	}
 	result := &d.plan.Dismissed
-	selfApproval := d.selfApproval()
 	var gone held.Summary
 	for key, document := range d.stored.Held {
 		rows := document.Between(h.From, h.To)
@@ -112,7 +119,7 @@ func (h HeldDismissal) decide(d *decision) error {
 		case h.Kind != "" && key.Kind != h.Kind:
 		case !MayImport(d.By, key.Kind):
 			result.Forbidden += len(rows)
-		case key.Employee != "" && d.By.Is(key.Employee) && !selfApproval:
+		case d.isOwnHeld(key.Employee):
 			result.Own += len(rows)
 		default:
 			d.next.Held.Remove(key, h.From, h.To)

@@ -88,6 +88,22 @@ func (d *decision) ask(o *roster.Outcome, code table.Code, format string, args .
 	return d.Answers.Answer(table.Finding{Code: code})
 }
 
+// countsHours reports whether a balance without a unit is in hours, although its type of leave is kept in days. An answer about large
+// figures is not taken over for a file that has only small ones, but it is a reason to ask about that file too.
+func (d *decision) countsHours(o *roster.Outcome, habits fileHabits) bool {
+	doubt := table.Found(table.NoUnit, "has no unit, and the file has figures that are large for days")
+	if !habits.hours {
+		wasHours := d.Answers.Answer(doubt) == "hours"
+		doubt.Message = "has no unit, and an earlier file with these headings had hours"
+		doubt.Scale = "small"
+		if !wasHours && d.Answers.Answer(doubt) == "" {
+			return false
+		}
+	}
+	o.Findings = append(o.Findings, doubt)
+	return d.Answers.Answer(doubt) == "hours"
+}
+
 func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index entryIndex, habits fileHabits) (outcome roster.Outcome) {
 	personal, err := d.next.policy(o.Employee)
 	if err != nil {
@@ -97,10 +113,8 @@ func (d *decision) importOpening(o *OpeningBalance, company leave.Policy, index 
 	rule, _ := account.Rule(o.Kind, company.YearStarts.YearOf(o.Date))
 	ofRule := rule.Unit()
 	unit := cmp.Or(o.Unit, ofRule)
-	if o.Unit == "" && unit == "days" && (habits.hours || d.Answers.Answer(table.Finding{Code: table.NoUnit}) != "") {
-		if d.ask(&outcome, table.NoUnit, "has no unit, and the file has figures that are large for days") == "hours" {
-			unit = "hours"
-		}
+	if o.Unit == "" && unit == "days" && d.countsHours(&outcome, habits) {
+		unit = "hours"
 	}
 	if unit != "days" && unit != "hours" {
 		return roster.Outcome{Err: punch.InvalidField("unit", "must be days or hours, is %.64q", unit)}

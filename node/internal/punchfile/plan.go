@@ -363,8 +363,7 @@ func (p *Plan) Records() iter.Seq[undo.Record] {
 	}
 	return func(yield func(undo.Record) bool) {
 		for share := range p.Shares() {
-			size := len(share.Record.Punches) + len(share.Record.Replaced)
-			if 0 < size && size <= undo.MaxRecordedIDs && !yield(share.Record) {
+			if share.Record.Size() > 0 && !yield(share.Record) {
 				return
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"iter"
 	"slices"
 
@@ -53,7 +54,21 @@ func (f *File) Settle(ctx context.Context, source Source, found func(undo.Compar
 	if err != nil {
 		return plan, err
 	}
-	return plan, f.Punches.Err()
+	return plan, cmp.Or(plan.checkSize(), f.Punches.Err())
+}
+
+// checkSize refuses an import that could not be recorded for one of its people, because its undo would then miss her.
+func (p *Plan) checkSize() error {
+	for _, employee := range p.file.Punches.employees {
+		if len(p.file.Punches.places[employee])+len(p.steps.places[employee]) <= undo.MaxRecordedIDs {
+			continue
+		}
+		if r := p.shareOf("", employee).Record; r.Size() > undo.MaxRecordedIDs {
+			return &table.Error{Code: table.TooLarge, Message: fmt.Sprintf(
+				"%s has more than %d punches in this import; split the file by date", employee, undo.MaxRecordedIDs)}
+		}
+	}
+	return nil
 }
 
 func (f *File) doubtUncompared() {

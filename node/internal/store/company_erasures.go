@@ -13,6 +13,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/payable"
@@ -315,8 +316,13 @@ func (db *DB) finishErasures(ctx context.Context, company string) (Rows, error) 
 func (db *DB) removePunches(ctx context.Context, company string, p *punchedAs) (removed int, err error) {
 	var first time.Time
 	if err := db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) (err error) {
-		// The records of imports under a badge tell the times of its punches. Those under the person's own id are gone already.
+		// The records of imports and the held rows under a badge tell when its holder worked. Those under the person's own id are gone already.
+		var forgotten change.Plan
+		db.queueHeldUnder(v, p, &forgotten)
 		if _, err := v.exec(ctx, `DELETE FROM employee_documents AS t WHERE HERE(t) AND t.employee_id = $4 AND `+isImport, p.id); err != nil {
+			return err
+		}
+		if err := v.writeHeld(&forgotten); err != nil {
 			return err
 		}
 		first, err = firstPunchDay(ctx, v)

@@ -122,6 +122,21 @@ func (l *factLoader) queueHeld(n *change.Needs) {
 	}
 }
 
+// queueHeldUnder adds to a plan the removal of the rows that are held under a badge, on the dates on which it was one person's.
+func (db *DB) queueHeldUnder(v *companyView, badge *punchedAs, plan *change.Plan) {
+	db.queueHeld(v, heldBetween(attendance.MinDate, attendance.MaxDate), func(key held.Key, document held.Document, _ string) {
+		left := held.Documents{key: document}
+		if key.Employee != badge.id || left.Remove(key, attendance.DateOf(badge.Since), attendance.DateOf(badge.Until)) == 0 {
+			return
+		}
+		delta := change.Delta[held.Key, held.Document]{Key: key}
+		if rest, stays := left[key]; stays {
+			delta.New = &rest
+		}
+		plan.Held = append(plan.Held, delta)
+	})
+}
+
 func (v *companyView) writeHeld(plan *change.Plan) error {
 	for batch := range slices.Chunk(plan.Held, heldBatch) {
 		if err := v.saveDocuments(batch, func(key held.Key) (employee, name string) { return key.Employee, heldName(key) }); err != nil {

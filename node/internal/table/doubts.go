@@ -44,6 +44,7 @@ const (
 	BadgeOverlap   Code = "badge_overlap"
 	ScheduleBegins Code = "schedule_begins"
 	OtherDays      Code = "days"
+	MaybePending   Code = "maybe_pending"
 	CutHours       Code = "cut_hours"
 	ReplacesLeave  Code = "replaces_leave"
 	AfterOpening   Code = "opening"
@@ -136,6 +137,7 @@ var doubts = map[Code]doubt{
 	BadgeOverlap:   keeping(forLayout, "the holder who begins later gets the punches"),
 	ScheduleBegins: keeping(never, "the earlier days have no shifts"),
 	OtherDays:      keeping(forLayout, "the dates count"),
+	MaybePending:   keeping(forLayout, "it is approved"),
 	CutHours:       keeping(forLayout, "only the planned hours count"),
 	ReplacesLeave:  keeping(forLayout, "the file's time off replaces it"),
 	AfterOpening:   keeping(forLayout, "the balance has not deducted it yet"),

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"bytes"
 	"cmp"
 	"io"
 	"slices"
@@ -39,8 +40,10 @@ func (r *Reader) decode(data, name string) (string, error) {
 // openLegacy finds the header of a file that is not UTF-8. While its encoding is in doubt, it is read in the first one that shows a
 // header, so that its other doubts can be asked at the same time.
 func (r *Reader) openLegacy(data string, find func(scanner) *header) error {
-	names := []string{r.settle("encoding", r.opts.Encoding)}
-	if names[0] == "" {
+	var names []string
+	if r.opts.Encoding != "" || canRead(data, r.report.layout.recall("encoding", "")) {
+		names = []string{r.settle("encoding", r.opts.Encoding)}
+	} else {
 		doubt := Finding{Code: UnknownEncoding, Message: "the file is not UTF-8, and does not say which encoding it has", Choices: encodingChoices(data)}
 		r.ofFile = append(r.ofFile, doubt)
 		names = likelyEncodings
@@ -62,6 +65,15 @@ func (r *Reader) openLegacy(data string, find func(scanner) *header) error {
 	r.header = best
 	return nil
 }
+
+// canRead reports whether every byte of a file is text in a remembered encoding.
+func canRead(data, name string) bool {
+	text, _ := io.ReadAll(Decoded(strings.NewReader(data), name)) // a string cannot fail to be read
+	return name != "" && !bytes.ContainsFunc(text, isGarbled)
+}
+
+// isGarbled recognises what an encoding makes of the bytes that it does not define.
+func isGarbled(r rune) bool { return r == utf8.RuneError || (unicode.IsControl(r) && r > unicode.MaxASCII) }
 
 // encodingChoices shows a few cells in each likely encoding that can read them. A cell in ASCII is never shown, because it may be a PIN.
 func encodingChoices(data string) (choices []Choice) {

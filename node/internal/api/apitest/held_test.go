@@ -134,6 +134,17 @@ func TestHeldRowsAreDismissedByThoseWhoMayImportThem(t *testing.T) {
 	}
 }
 
+func TestAManagerCannotReleaseHerOwnHeldRows(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "ana")
+	rows := []held.Row{s.heldRow(held.Punches, "ana", 0), s.heldRow(held.Punches, "mia", 0)}
+	Call[object](s, s.Token, postHeld, object{"hold": rows}, 204)
+	Call[object](s, s.Token, postHeld, object{"release": rows}, 204)
+	s.wantHeld(0, "1 rows, 8 hours, punches/mia/")
+	Call[object](s, s.TokenOf("manager", "max"), postHeld, object{"release": rows}, 204)
+	s.wantHeld(0, "0 rows, 0 hours")
+}
+
 func TestHeldRowsAreListedInPagesWithoutOtherKinds(t *testing.T) {
 	t.Parallel()
 	s := newShop(t)
@@ -174,6 +185,8 @@ func TestHeldRowsAreExportedErasedAndExpire(t *testing.T) {
 		t.Errorf("the company's export has %d held rows, want %d", strings.Count(all, "unknown_column"), len(rows))
 	}
 
+	s.given("badges badge,employee 008,max")
+	Call[object](s, s.Token, postHeld, object{"hold": []held.Row{s.heldRow(held.Punches, "008", -3)}}, 204)
 	s.given("employees employee,active_to max,<-2>")
 	_, err := db.EraseEmployee(t.Context(), heldBy, s.Company, "max", "asked for it", false)
 	s.must(err)

@@ -5,7 +5,9 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -250,6 +252,10 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"employee,kind,date,unpaid\nanna,leave,<-2>,1\nanna,leave,<-1>,0", "means=unpaid:1=unpaid&means=unpaid:0=import",
 				`kind: "unpaid: 1" marks unpaid time off; add an unpaid type of leave in the settings, and give that value this type as its meaning`, "8.00"},
 		},
+		"approved and pending": {
+			{"employee,kind,date,approved,pending\nanna,leave,<-3>,true,true\nanna,leave,<-2>,true,false\nanna,leave,<-1>,false,true", "", "maybe_pending[2]", "8.00"},
+			{"", "answer=maybe_pending=keep", "", "16.00"},
+		},
 		"fewer days than dates": {{"employee,kind,from,to,Days\nanna,leave,<-5>,<-1>,3", "", "days[2]", "0.00"}},
 		"an id in capitals":     {{"employee,kind,from,to\nAnna,leave,<-5>,<-1>", "", "", "40.00"}},
 		"more hours than are planned": {
@@ -285,6 +291,11 @@ func TestABalanceIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"", "answer=accrual=included", "", "3"},
 		}},
 		"no unit": {`"days":30`, []importStep{{"Name,Balance\nAnna Berg,16\nBen Ott,120", "", "unit[2 3]", "30"}}},
+		"a remembered unit, and figures that look like days": {`"days":30`, []importStep{
+			{"Name,Balance\nAnna Berg,160", "answer=unit=hours", "", "20"},
+			{"Name,Balance\nAnna Berg,18", "", "unit[2]", "20"},
+			{"", "answer=unit=days", "", "18"},
+		}},
 		"carried leave in the entitlement": {`"days":30,"carry_over":{}`, []importStep{
 			{"Name,Entitlement,Carried,Taken,Balance\nAnna Berg,35,5,2,33", "", "", "33"},
 		}},
@@ -395,4 +406,25 @@ func TestAKeysImportHoldsRowsBackAndRemembersItsAnswers(t *testing.T) {
 	withKey.importFile(timeOffFile, "employee,date,kind\nanna,<-1>,AL")
 	s.wantHeld(0, "0 rows, 0 hours")
 	s.wantView(paid("anna", "absence_hours"), "16.00")
+}
+
+func TestARememberedEncodingAppliesOnlyToFilesThatItCanRead(t *testing.T) {
+	t.Parallel()
+	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.1.name"), []importStep{
+		{"Employee ID,Name\nanna,\xa3ucja", "encoding=windows-1250", "", "Łucja"},
+		{"Employee ID,Name\nanna,\xafaneta", "", "", "Żaneta"},
+		{"Employee ID,Name\nanna,Ren\x8ee\n00123,J\x81rn", "", "unknown_encoding[2 3]", "Żaneta"},
+	})
+}
+
+func TestAnImportThatCouldNotBeUndoneByItsIDIsRefused(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	file := []byte("Employee ID,Time\n")
+	for i := range undo.MaxRecordedIDs + 1 {
+		file = fmt.Appendf(file, "anna,%s\n", s.Now.Add(-time.Duration(i+1)*time.Minute).UTC().Format(time.RFC3339))
+	}
+	if got := Call[object](s, s.Token, "POST /v1/punch-files", file, 413); !strings.Contains(fmt.Sprint(got), "anna has more than 15000 punches") {
+		t.Errorf("the refusal is %v, want it to name the person and the limit", got)
+	}
 }

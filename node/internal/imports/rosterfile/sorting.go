@@ -120,7 +120,12 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	if r.Field("remove") == "yes" {
 		return nil
 	}
-	if err := skipMarked(line, absenceTopic, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar); err != nil {
+	if _, value := line.MeansBy(absenceTopic); isApproved(line.Field("status")) && saysPending(value) {
+		r.findings = append(r.findings, table.Found(table.MaybePending, "the row is approved, but is also marked %q", value))
+	} else if err := skipMarked(line, absenceTopic); err != nil {
+		return err
+	}
+	if err := skipMarked(line, absenceKindTopic, absencePayTopic, badgeTopic, assignmentTopic, holidayKindTopic+s.calendar); err != nil {
 		return err
 	}
 	// Only its type makes an absence unpaid, and an import does not change the rules.
@@ -141,6 +146,12 @@ func skipMarked(line *table.Row, topics ...string) error {
 	}
 	return nil
 }
+
+// An approved absence can be cancelled later, but it cannot be pending as well.
+var (
+	isApproved  = table.OneOf(append(words("yes, true,1"), validWords...)...)
+	saysPending = table.HasWord("pending")
+)
 
 var isWorkedWord = table.OneOf(workedWords...)
 

@@ -144,6 +144,13 @@ export const doubtText = texts({
     "البطاقة مع شخص آخر في تلك المدة. تُحتسب التسجيلات لمن يبدأ لاحقًا.",
     "同一时期另有他人持有此工卡，打卡将记给较晚开始的持卡人。",
   ],
+  maybe_pending: [
+    "The row is marked as both approved and pending. Import it as approved?",
+    "Die Zeile ist als genehmigt und als offen markiert. Als genehmigt importieren?",
+    "La fila figura como aprobada y como pendiente. ¿Importarla como aprobada?",
+    "الصف معلَّم بأنه معتمد ومعلّق معًا. هل يُستورد على أنه معتمد؟",
+    "该行同时标记为已批准和待审批。按已批准导入吗？",
+  ],
   cut_hours: [
     "The row has more hours than are planned. Only the planned hours count.",
     "Die Zeile hat mehr Stunden als geplant. Es zählen nur die geplanten.",

@@ -50,19 +50,17 @@ function Row({ one, chosen, choose }: { one: Summary; chosen: boolean; choose(id
       <td>
         {dateRange(one.from, one.to)}
         <small>
-          {t("people", { n: one.people })} · {t("punches", { n: one.punches })}
+          {t("people", { n: one.people })} · {t("inFile", { n: one.punches })}
         </small>
       </td>
       <td>
-        {dateTime(one.made_at, company.zone)}
+        {t(one.undone ? "undoneAt" : "startedAt", { time: dateTime(one.made_at, company.zone) })}
         <small>
           <bdi>{one.import.slice(0, 8)}</bdi>
         </small>
       </td>
       <td>
-        {one.undone ? (
-          t("isUndone")
-        ) : (
+        {!one.undone && (
           <button type="button" aria-expanded={chosen} onClick={() => choose(chosen ? undefined : one.import)}>
             {t("undoListed")}
           </button>

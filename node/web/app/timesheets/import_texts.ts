@@ -108,9 +108,16 @@ export const t = texts({
     "仅列出最近 {n} 次。更早的导入请用其文件撤销。",
   ],
   people: ["1 person|{n} people", "1 Person|{n} Personen", "1 persona|{n} personas", "الأشخاص: {n}", "{n} 人"],
-  punches: ["1 punch|{n} punches", "1 Buchung|{n} Buchungen", "1 fichaje|{n} fichajes", "التسجيلات: {n}", "{n} 条打卡"],
+  inFile: [
+    "1 punch in the file|{n} punches in the file",
+    "1 Buchung in der Datei|{n} Buchungen in der Datei",
+    "1 fichaje en el archivo|{n} fichajes en el archivo",
+    "التسجيلات في الملف: {n}",
+    "文件中有 {n} 条打卡",
+  ],
   undoListed: ["Undo…", "Zurücknehmen…", "Deshacer…", "تراجع…", "撤销…"],
-  isUndone: ["Undone", "Zurückgenommen", "Deshecha", "تم التراجع", "已撤销"],
+  startedAt: ["Started: {time}", "Begonnen: {time}", "Iniciada: {time}", "بدأ: {time}", "开始：{time}"],
+  undoneAt: ["Undone: {time}", "Zurückgenommen: {time}", "Deshecha: {time}", "تم التراجع: {time}", "已撤销：{time}"],
   undoOutdated: [
     "Someone has changed punches of these dates meanwhile, so the undo isn’t complete. Check the new preview.",
     "Jemand hat Buchungen dieser Tage inzwischen geändert, deshalb ist die Rücknahme unvollständig. Prüfen Sie die neue Vorschau.",
