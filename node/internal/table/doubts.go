@@ -44,10 +44,12 @@ const (
 	BadgeOverlap   Code = "badge_overlap"
 	ScheduleBegins Code = "schedule_begins"
 	OtherDays      Code = "days"
+	NoKind         Code = "no_kind"
 	MaybePending   Code = "maybe_pending"
 	CutHours       Code = "cut_hours"
 	ReplacesLeave  Code = "replaces_leave"
 	AfterOpening   Code = "opening"
+	ShiftWords     Code = "shift_words"
 	NoLunch        Code = "lunch"
 	OnlyStandby    Code = "standby"
 	UnplacedBreak  Code = "break_length"
@@ -137,10 +139,12 @@ var doubts = map[Code]doubt{
 	BadgeOverlap:   keeping(forLayout, "the holder who begins later gets the punches"),
 	ScheduleBegins: keeping(never, "the earlier days have no shifts"),
 	OtherDays:      keeping(forLayout, "the dates count"),
+	NoKind:         {forLayout, []answer{{"leave", "it is annual leave"}, {"sick", "it is sickness"}}},
 	MaybePending:   keeping(forLayout, "it is approved"),
 	CutHours:       keeping(forLayout, "only the planned hours count"),
 	ReplacesLeave:  keeping(forLayout, "the file's time off replaces it"),
 	AfterOpening:   keeping(forLayout, "the balance has not deducted it yet"),
+	ShiftWords:     keeping(forValue, "plan the shifts without a job or a site"),
 	NoLunch:        keeping(forLayout, "plan the shifts without a lunch"),
 	OnlyStandby:    keeping(forLayout, "remove the working shift"),
 	UnplacedBreak:  keeping(forLayout, "plan the shifts without that break"),

@@ -73,7 +73,9 @@ func canRead(data, name string) bool {
 }
 
 // isGarbled recognises what an encoding makes of the bytes that it does not define.
-func isGarbled(r rune) bool { return r == utf8.RuneError || (unicode.IsControl(r) && r > unicode.MaxASCII) }
+func isGarbled(r rune) bool {
+	return r == utf8.RuneError || (unicode.IsControl(r) && r > unicode.MaxASCII)
+}
 
 // encodingChoices shows a few cells in each likely encoding that can read them. A cell in ASCII is never shown, because it may be a PIN.
 func encodingChoices(data string) (choices []Choice) {

@@ -49,7 +49,8 @@ type Error struct {
 	Message    string   `json:"message"`
 	Candidates []string `json:"candidates,omitempty"` // the headers, sheets or date orders to choose from
 
-	// Matched and Sheets accompany a header that lacks columns, so that a page can ask for everything that is open at once.
+	// These accompany a header that lacks columns, so that a page can ask for everything that is open at once.
+	Missing []Missing         `json:"missing,omitempty"`
 	Matched map[string]string `json:"matched,omitempty"` // the header of each column that was found
 	Sheets  []string          `json:"sheets,omitempty"`
 

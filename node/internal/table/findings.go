@@ -24,6 +24,8 @@ type Finding struct {
 	IsNote bool `json:"-"`
 	// Column separates the doubts of one code that have different Choices.
 	Column string `json:"-"`
+	// IsApart asks about each Value separately.
+	IsApart bool `json:"-"`
 	// Scale keeps a remembered answer from figures of quite another size than those for which it was given.
 	Scale string `json:"-"`
 	// Choices are the answers that other options than --answer give.
@@ -65,6 +67,7 @@ type Cause struct {
 	Answer  string   `json:"answer,omitempty"`
 
 	last    int
+	isGiven bool  // the answer is not a remembered one
 	verdict error // for all rows of a doubt
 }
 
@@ -86,7 +89,7 @@ type Findings struct {
 	Marked map[int]error `json:"-"`
 
 	notes, doubts []*Cause
-	given         map[Code]string
+	given         map[string]string // by CODE or CODE:VALUE
 	layout        layout
 }
 
@@ -104,11 +107,12 @@ func IsHeld(err error) bool {
 	return ok && e.Held
 }
 
-// Give parses answers of the form CODE=ANSWER.
+// Give parses answers of the form CODE=ANSWER, or CODE:VALUE=ANSWER for the rows with one value.
 func (f *Findings) Give(options []string) error {
-	f.given = make(map[Code]string)
+	f.given = make(map[string]string)
 	for _, option := range options {
-		code, name, _ := strings.Cut(option, "=")
+		subject, name, _ := strings.CutLast(option, "=")
+		code, _, _ := strings.Cut(subject, ":")
 		names := doubts[Code(code)].names()
 		if names == nil {
 			return errorf(BadOption, "--answer %q must have the form CODE=ANSWER, with a code that a dry run has shown", clip(option))
@@ -116,17 +120,30 @@ func (f *Findings) Give(options []string) error {
 		if !slices.Contains(names, name) {
 			return errorf(BadOption, "--answer: %s takes %s, not %q", code, strings.Join(names, ", "), clip(name))
 		}
-		f.given[Code(code)] = name
+		f.given[subject] = name
 	}
 	return nil
 }
 
-func (d doubt) choices(code Code) (list []Choice) {
+// subject returns what an option names to answer a doubt.
+func (x *Finding) subject() string {
+	if x.IsApart {
+		return string(x.Code) + ":" + printable(x.Value)
+	}
+	return string(x.Code)
+}
+
+func (f *Findings) givenTo(x *Finding) string {
+	general := f.given[string(x.Code)]
+	return cmp.Or(f.given[x.subject()], general)
+}
+
+func (d doubt) choices(subject string) (list []Choice) {
 	if d.answers == nil {
 		return nil
 	}
 	for _, a := range append(slices.Clip(d.answers), answer{Skip, "leave these rows out"}) {
-		list = append(list, Choice{Name: a.name, Parameter: "answer", Value: string(code) + "=" + a.name, Effect: a.effect})
+		list = append(list, Choice{Name: a.name, Parameter: "answer", Value: subject + "=" + a.name, Effect: a.effect})
 	}
 	return list
 }
@@ -152,7 +169,7 @@ func (f *Findings) Answer(x Finding) string {
 	if f == nil {
 		return ""
 	}
-	if given := f.given[x.Code]; given != "" {
+	if given := f.givenTo(&x); given != "" {
 		return given
 	}
 	if remembered := f.layout.recall("answer", x.memoryKey()); remembered != "" && remembers(x.Code, remembered) &&
@@ -215,10 +232,15 @@ func (f *Findings) addNote(x *Finding) {
 
 func (f *Findings) addDoubt(x *Finding) error {
 	answer := f.Answer(*x)
-	if f.given[x.Code] != "" && remembers(x.Code, answer) {
+	isGiven := f.givenTo(x) != ""
+	if isGiven && remembers(x.Code, answer) {
 		f.learn("answer", x.memoryKey(), answer)
 	}
+	if x.IsApart {
+		x.Column = printable(x.Value)
+	}
 	c := add(&f.doubts, x, answer)
+	c.isGiven = isGiven
 	switch {
 	case c.Rows > 1:
 	case answer == "":
@@ -233,7 +255,7 @@ func add(all *[]*Cause, x *Finding, answer string) *Cause {
 	i := slices.IndexFunc(*all, func(c *Cause) bool { return c.Code == x.Code && c.Column == x.Column && c.Answer == answer })
 	if i < 0 {
 		i = len(*all)
-		*all = append(*all, &Cause{Code: x.Code, Column: x.Column, Answer: answer, Choices: slices.Concat(x.Choices, doubts[x.Code].choices(x.Code))})
+		*all = append(*all, &Cause{Code: x.Code, Column: x.Column, Answer: answer, Choices: slices.Concat(x.Choices, doubts[x.Code].choices(x.subject()))})
 	}
 	c := (*all)[i]
 	c.Hours += x.Hours
@@ -279,7 +301,7 @@ func (f *Findings) Lines(unit string) (lines []string) {
 	}
 	for _, c := range f.Doubts() {
 		if c.Answer != "" {
-			source := map[bool]string{true: "remembered answer", false: "answer"}[f.given[c.Code] == ""]
+			source := map[bool]string{true: "remembered answer", false: "answer"}[!c.isGiven]
 			lines = append(lines, fmt.Sprintf("%s: the %s %s applies to %s", c.name(), source, c.Answer, c.extent()))
 			continue
 		}

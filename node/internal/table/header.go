@@ -2,7 +2,6 @@ package table
 
 import (
 	"context"
-	"errors"
 	"regexp"
 	"slices"
 	"strconv"
@@ -195,10 +194,6 @@ func newHeader(r record, s scanner, schema Schema, mapped map[string]string, ign
 	h.knownWords = h.countKnownWords(schema, mapped)
 	h.match(schema, mapped)
 	if err := h.missing(schema, mapped); err != nil {
-		err.Matched = make(map[string]string)
-		for _, m := range h.matches {
-			err.Matched[m.Column] = m.Header
-		}
 		h.err = err
 	}
 	return h
@@ -325,37 +320,4 @@ func (h *header) claim(c *Column, by string, fits func(index int) bool) {
 		h.err = errorf(AmbiguousColumn, "the columns %s could each be %s; choose one, as in --map '%[2]s=%[3]s' or --map '%[2]s=%[4]s'",
 			quoted(names), column, positions[0], positions[1]).choose(column, positions)
 	}
-}
-
-func (h *header) missing(schema Schema, mapped map[string]string) *Error {
-	if len(h.matches) == 0 {
-		// The line may be a row of data that includes a PIN, so the error does not quote it.
-		e := errorf(NoHeader, "no header found in the first %d lines; the columns are %s; name other headers with --map COLUMN=HEADER",
-			headerLines, strings.Join(schema.names(), ", "))
-		if !slices.ContainsFunc(h.cells, numeric) && len(h.cells) > 1 {
-			e.Candidates = h.cells
-		}
-		return e
-	}
-	for _, c := range schema.Columns {
-		switch {
-		case h.has(c.Name):
-		case mapped[c.Name] != "":
-			return errorf(MissingColumn, "--map: there is no unused column %q for %s; the header has %s",
-				clip(mapped[c.Name]), c.Name, quoted(h.cells)).choose(c.Name, h.cells)
-		case c.Required:
-			return errorf(MissingColumn, "the column %s is missing; the header has %s; if it is one of these, add --map '%[1]s=HEADER'",
-				c.Name, quoted(h.cells)).choose(c.Name, h.cells)
-		}
-	}
-	if schema.Check != nil {
-		if err := schema.Check(h.has); err != nil {
-			var column string
-			if e, ok := errors.AsType[*Error](err); ok {
-				column = e.Column
-			}
-			return errorf(MissingColumn, "%v; the header has %s; name other headers with --map COLUMN=HEADER", err, quoted(h.cells)).choose(column, h.cells)
-		}
-	}
-	return nil
 }

@@ -19,6 +19,7 @@ type IDs struct {
 	written map[string]bool
 	badges  map[string]bool
 	erased  map[string]bool
+	areFew  bool // the ids that match loosely
 }
 
 // TakenIDs returns those of some ids that are badges, and those that belonged to people who were erased.
@@ -42,6 +43,8 @@ func (r *Reader) IDs(column string, people *names.Index, taken TakenIDs) (ids *I
 			}
 		}
 	}
+	// Many such ids have one cause, such as a spreadsheet that has dropped their zeros.
+	ids.areFew = len(slices.DeleteFunc(slices.Clone(unknown), func(id string) bool { return people.Nearly(id) == "" })) <= fewValues
 	const atOnce = 1000
 	for some := range slices.Chunk(unknown, atOnce) {
 		badges, erased, err := taken(some)
@@ -73,7 +76,7 @@ func (m *IDs) Match(id, name string) (string, []Finding) {
 	if !m.Strict && !contradicted {
 		return person, []Finding{{Code: "loose_id", Value: id, Message: fmt.Sprintf("the id %q is read as %s", id, person)}}
 	}
-	doubt := Finding{Code: Lookalike, Value: id, Message: fmt.Sprintf("nobody has the id %q, but it may mean %s", id, person)}
+	doubt := Finding{Code: Lookalike, Value: id, IsApart: m.areFew, Message: fmt.Sprintf("nobody has the id %q, but it may mean %s", id, person)}
 	if m.answers.Answer(doubt) == Keep {
 		person = id
 	}

@@ -50,8 +50,8 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}
-	if r.header.err != nil {
-		return nil, r.header.err
+	if err := r.checkColumns(schema); err != nil {
+		return nil, err
 	}
 	if err := r.header.checkIgnored(opts.Ignore); err != nil {
 		return nil, err

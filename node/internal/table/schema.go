@@ -7,6 +7,8 @@ import (
 
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/punchclock/punchclock/node/internal/text/names"
 )
 
 // Limits of a file. A Reader holds the file's text in memory, so they also bound its memory.
@@ -44,6 +46,10 @@ type Column struct {
 	Words    []string // other headers, used if Name is absent
 	Fallback []string // vague headers such as "ID", used if Words are absent too
 	Required bool
+	// Wanted makes the column required if a header seems to be the one. A wanted date is not needed if another column has dates.
+	Wanted bool
+	// Fits, if set, recognises the column's cells under an unknown header.
+	Fits     func(cell string) bool
 	Type     Type
 	FreeText bool                // a note, in which a formula error such as #N/A is harmless
 	Values   map[string][]string // canonical values and their synonyms; other values pass unchanged
@@ -61,8 +67,9 @@ type Column struct {
 type Schema struct {
 	Name    string // of the import, under which answers about its files are remembered
 	Columns []Column
-	// Check, if set, rejects a header for a reason that Required cannot express, such as "one of these two".
-	Check func(has func(column string) bool) error
+	Needs   []Need
+	// Check, if set, rejects a header whose columns do not go together.
+	Check func(has func(column string) bool) *Error
 	// Person has the columns that say whose a row is, if a report may name each person only once above her rows.
 	Person []string
 	// Excluded has the columns that are not looked for once the user has chosen a header for one of Excluding.
@@ -72,11 +79,11 @@ type Schema struct {
 }
 
 func (s Schema) names() []string {
-	names := make([]string, len(s.Columns))
+	all := make([]string, len(s.Columns))
 	for i, c := range s.Columns {
-		names[i] = c.Name
+		all[i] = c.Name
 	}
-	return names
+	return all
 }
 
 // DateOrder is the order of day, month and year in a date such as 01/02/26.
@@ -99,6 +106,8 @@ type Options struct {
 	MaxBytes  int64           // 0 means MaxBytes
 	MaxRows   int             // 0 means MaxRows
 	People    *TimecardPeople // for a file of punches
+	// Roster, if set, helps to propose a column for the people when no header names them.
+	Roster func() *names.Index
 
 	Encoding string // of a text file that is not UTF-8 and has no byte order mark
 	// UsualOrder is the order of dates that the file's program is known to write.
@@ -124,11 +133,11 @@ func (o Options) validate(s Schema) error {
 	if _, err := htmlindex.Get(o.Encoding); err != nil && o.Encoding != "" {
 		return errorf(BadOption, "--encoding must name an encoding such as windows-1252 or gb18030, not %q", clip(o.Encoding))
 	}
-	names := s.names()
+	known := s.names()
 	for column := range o.Map {
-		if !slices.Contains(names, column) {
+		if !slices.Contains(known, column) {
 			return errorf(BadOption, "--map: %q is not a column of this import; write COLUMN=HEADER with one of %s",
-				clip(column), strings.Join(names, ", "))
+				clip(column), strings.Join(known, ", "))
 		}
 	}
 	return nil

@@ -129,14 +129,17 @@ func PunchLacks(has func(string) bool) Lacks {
 	}
 }
 
-// TimecardMissing returns the missing half of a pair of columns, such as out if the header has only in, or "".
-func TimecardMissing(has func(string) bool) string {
+// CheckPairs refuses a header that has only half of a pair of columns, or both pairs and the columns of single punches.
+func CheckPairs(has func(string) bool) *Error {
 	for n := 1; n <= maxPairs; n++ {
 		for _, pair := range [][2]string{{"in", "out"}, {"out", "in"}, {"break_start", "break_end"}, {"break_end", "break_start"}} {
 			if other := numberedHeaders(pair[1], n); has(numberedHeaders(pair[0], n)) && !has(other) && (other != "in" || !has("time")) {
-				return other
+				return errorf(MissingColumn, "the column %s is missing", other).choose(other, nil)
 			}
 		}
 	}
-	return ""
+	if has("out") && (has("kind") || has("id")) {
+		return errorf(MissingColumn, "the columns kind and id need one punch in each row, and so exclude the column out")
+	}
+	return nil
 }

@@ -94,13 +94,18 @@ func (p *TimecardPeople) Find(idOrName string) (string, error) {
 	return id, nil
 }
 
+// Index returns the roster, which is empty if it cannot be read.
+func (p *TimecardPeople) Index() *names.Index {
+	p.tryLoad()
+	return &p.index
+}
+
 // IDs returns the matcher for a file's column of employee ids. It matches nothing loosely if the roster cannot be read.
 func (p *TimecardPeople) IDs(r *Reader, column string) *IDs {
 	if p.Undoing || !r.Has(column) {
 		return nil
 	}
-	p.tryLoad()
-	ids, _ := r.IDs(column, &p.index, p.LoadTaken) // After an error, the ids in question become doubts.
+	ids, _ := r.IDs(column, p.Index(), p.LoadTaken) // After an error, the ids in question become doubts.
 	return ids
 }
 
@@ -110,8 +115,7 @@ func (p *TimecardPeople) CheckName(id, name string) error {
 	if id == "" || name == "" || p.Undoing {
 		return nil
 	}
-	p.tryLoad()
-	if err := p.index.CheckName(id, name); err != nil {
+	if err := p.Index().CheckName(id, name); err != nil {
 		return Contradicts("name", name, err)
 	}
 	return nil

@@ -47,6 +47,7 @@ type TimecardReader struct {
 	// Continues says that some rows have nothing but a break of the shift above.
 	Continues bool
 
+	isCompact   bool            // the times are written like 1700
 	tellsHalves bool            // see Observe
 	shift       []TimecardStamp // the ins and outs of the last row that had any; further breaks may follow in later rows
 	before      []TimecardStamp // the previous value of shift

@@ -15,11 +15,19 @@ const longestNight = 16 * time.Hour
 // NextDay precedes a time in Chinese files if it lies on the day after the row's date.
 const NextDay = "次日"
 
-var halfOfDay = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|[上下]午`)
+var (
+	halfOfDay    = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|[上下]午`)
+	compactClock = regexp.MustCompile(`^([01]?\d|2[0-4])([0-5]\d)$`)
+)
 
 // Observe must see every row before the first is read. It notes whether the file tells the halves of a day apart, by am and
 // pm or by the 24-hour clock, and it samples the lengths of the shifts.
 func (r *TimecardReader) Observe(row *Row) {
+	for _, column := range []string{"in", "out"} {
+		// Minutes since midnight are fewer than 1440, and are not padded.
+		text := row.Field(column)
+		r.isCompact = r.isCompact || (len(text) == 4 && compactClock.MatchString(text) && (text[0] == '0' || text > "1440"))
+	}
 	r.Continues = r.Continues || (row.Has("break_start") && IsBreakOnly(row))
 	if row.Err == nil && row.Has("out") && !r.Sample.IsFull() {
 		if stamps, err := r.pairs(row); err == nil && len(stamps)%2 == 0 {
@@ -32,7 +40,7 @@ func (r *TimecardReader) Observe(row *Row) {
 	r.tellsHalves = slices.ContainsFunc(row.fields, halfOfDay.MatchString) || slices.ContainsFunc(row.values, func(value string) bool {
 		m, _ := parseMoment(value)
 		return m.clock >= "13"
-	})
+	}) || r.isCompact
 }
 
 // spanOf adds up the times from each in to its out.
@@ -72,6 +80,9 @@ func withNextDate(row *Row, text string) string {
 func (r *TimecardReader) stamp(row *Row, column, date string, before []TimecardStamp) (s TimecardStamp, err error) {
 	text, label := CutZoneLabel(row.Field(column), r.DateOrder)
 	text = withNextDate(row, text)
+	if r.isCompact {
+		text = compactClock.ReplaceAllString(text, "$1:$2")
+	}
 	s.Label = label
 	inferred := false
 	var last TimecardStamp

@@ -55,7 +55,7 @@ func TestAnImportAsksForTheSheetAndAllMissingColumnsAtOnce(t *testing.T) {
 	p := s.open("/board/people", s.token)
 	p.importFor("absences")
 	p.dropBytes(file.Bytes())
-	p.sees("Which sheet do you want to import? Which column holds “Type”? Which column holds “From or Date”? Which column holds “To or Date”?")
+	p.sees("Which sheet do you want to import? Which column holds “From or Date”? Which column holds “To or Date”? Which column holds “Type”?")
 	p.sound()
 	p.enter("Type", "Why")
 	p.enter("From", "Away")
@@ -90,4 +90,33 @@ func TestAnImportDoesNotAskAboutEmptyCellsThatHoldNothingBack(t *testing.T) {
 	p.dropFile(header + "anna,Q,\n")
 	p.sees("Or the times for “Q”")
 	p.omits("Empty (1 row)")
+}
+
+func TestAnImportAsksItsDoubtsTogetherWithTheMissingColumns(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/board/timesheets", s.token)
+	p.hit("Import punches")
+	p.dropFile("Kuka,Päivä,Alku,Loppu,Total\nanna," + s.DateIn(-3) + ",08:00,17:00,8\n")
+	p.sees("Which column holds “Date”?")
+	p.asks(1)
+	p.omits("Import 2 punches")
+	p.sound()
+	p.answer("total", "The times count")
+	p.enter("Employee ID", "Kuka")
+	p.enter("Date", "Päivä")
+	p.enter("Clock in", "Alku")
+	p.enter("Clock out", "Loppu")
+	p.sees("Import 2 punches")
+	p.hasAnswer("total", "The times count")
+
+	p.dropFile("User ID,Time,Tila\n7," + s.DateIn(-3) + " 08:00,OK\n7," + s.DateIn(-3) + " 09:00,Hylätty\n")
+	p.sees("Serial number")
+	p.asks(1)
+
+	p = s.open("/board/people", s.token)
+	p.importFor("employees")
+	p.dropFile("Employee,Aloitus\nCy Lee," + s.DateIn(-30) + "\n")
+	p.sees("create IDs from their names")
+	p.asks(1)
 }

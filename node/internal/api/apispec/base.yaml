@@ -1122,6 +1122,16 @@ components:
         value: {type: string}
         message: {type: string}
         candidates: {type: array, items: {type: string}, description: "The headers, sheets or date orders to choose from."}
+        missing:
+          type: array
+          description: All columns that the header lacks.
+          items:
+            type: object
+            required: [column]
+            properties:
+              column: {type: string}
+              or: {type: string, description: A column that could serve instead.}
+              likely: {type: string, description: "A header whose cells would fit. A dry run that maps it shows the file's other questions."}
         matched: {type: object, additionalProperties: {type: string}, description: "If columns are missing, the header of each column that was found."}
         sheets: {type: array, items: {type: string}, description: "If a workbook's header is at fault, all its sheets."}
         held: {type: boolean, description: The line is held back by the doubt with this code.}

@@ -252,9 +252,14 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"employee,kind,date,unpaid\nanna,leave,<-2>,1\nanna,leave,<-1>,0", "means=unpaid:1=unpaid&means=unpaid:0=import",
 				`kind: "unpaid: 1" marks unpaid time off; add an unpaid type of leave in the settings, and give that value this type as its meaning`, "8.00"},
 		},
+		"no type": {
+			{"employee,date\nanna,<-3>", "", "no_kind[2]", "0.00"},
+			{"", "answer=no_kind=leave", "", "8.00"},
+		},
 		"approved and pending": {
 			{"employee,kind,date,approved,pending\nanna,leave,<-3>,true,true\nanna,leave,<-2>,true,false\nanna,leave,<-1>,false,true", "", "maybe_pending[2]", "8.00"},
 			{"", "answer=maybe_pending=keep", "", "16.00"},
+			{"employee,kind,date,approved,pending\nanna,leave,<-4>,,true", "", "", "16.00"},
 		},
 		"fewer days than dates": {{"employee,kind,from,to,Days\nanna,leave,<-5>,<-1>,3", "", "days[2]", "0.00"}},
 		"an id in capitals":     {{"employee,kind,from,to\nAnna,leave,<-5>,<-1>", "", "", "40.00"}},
@@ -426,5 +431,54 @@ func TestAnImportThatCouldNotBeUndoneByItsIDIsRefused(t *testing.T) {
 	}
 	if got := Call[object](s, s.Token, "POST /v1/punch-files", file, 413); !strings.Contains(fmt.Sprint(got), "anna has more than 15000 punches") {
 		t.Errorf("the refusal is %v, want it to name the person and the limit", got)
+	}
+}
+
+func TestWordsAfterAShiftAreAnsweredOneByOne(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	targets := shown("/v1/shifts?employee=anna&fresh=1&from="+s.DateIn(3)+"&to="+s.DateIn(4), "employees.0.days.0.target_seconds", "employees.0.days.1.target_seconds")
+	s.followImports("shifts/import", targets, []importStep{
+		{"Name,<3>,<4>\nAnna Berg,10-14 Host,10-15 cancelled", "", "shift_words[2] shift_words[2]", "28800 28800"},
+		{"", "answer=shift_words:host=keep&answer=shift_words:cancelled=skip", "", "14400 28800"},
+	})
+}
+
+func TestTwoLookalikesCanHaveDifferentAnswers(t *testing.T) {
+	t.Parallel()
+	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.0.name", "entries.1.name", "entries.2.name"), []importStep{
+		{"Employee ID,Name\n123,Ben Otto\nANNA,Anna Kern", "answer=lookalike:123=same&answer=lookalike:ANNA=keep", "", "Ben Otto Anna Kern Anna Berg"},
+	})
+}
+
+func TestAnAddressThatSeveralPeopleHaveIsLeftOut(t *testing.T) {
+	t.Parallel()
+	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.0.email", "entries.1.email", "entries.2.email"), []importStep{
+		{"Employee ID,Name,Email\n00123,Ben Ott,hr@example.com\nanna,Anna Berg,HR@example.com\ncy,Cy Lee,cy@example.com", "", "", "none none cy@example.com"},
+	})
+}
+
+func TestAFaultListsAllMissingColumnsWithLikelyHeaders(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	for _, c := range []struct{ route, file, want string }{
+		{timecards, "Kuka,Päivä,Alku,Loppu\nAnna Berg,<-3>,08:00,16:00", "in=Alku out=Loppu name=Kuka date=Päivä"},
+		{timecards, "Kuka,Milloin,Created\nanna,<-3> 08:00,<-2> 09:00", "time=Milloin employee=Kuka"},
+		{timeOffFile, "Name,Sent,Request Start Date,Request End Date,Request Type\nAnna Berg,<-9>,<-3>,<-2>,AL", "from=Request Start Date to=Request End Date kind=Request Type"},
+		{timeOffFile, "Name,Type\nAnna Berg,sick", "from= to="},
+		{"shifts/import", "Kuka,Date,Vuoro\nAnna Berg,<3>,9-17", "name=Kuka shift=Vuoro"},
+	} {
+		type problem struct {
+			Fault struct {
+				Missing []struct{ Column, Likely string }
+			}
+		}
+		var got []string
+		for _, m := range Call[problem](s, s.Token, "POST /v1/"+c.route, []byte(s.expand(c.file, "")), 400).Fault.Missing {
+			got = append(got, m.Column+"="+m.Likely)
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%q lacks %q, want %s", c.file, got, c.want)
+		}
 	}
 }

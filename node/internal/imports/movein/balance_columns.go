@@ -94,8 +94,8 @@ func (kinds leaveKinds) measure(header string) (m measured) {
 var balanceColumns = []string{"balance", "allowance", "carried", "expires"}
 
 func (b *balanceImport) schema() table.Schema {
-	return table.Schema{Name: "balances", Reshape: b.reshape, Check: needPerson, Columns: append(slices.Clip(personColumns),
-		kindColumn, table.Column{Name: "balance", Required: true}, table.Column{Name: "allowance"}, table.Column{Name: "carried"},
+	return table.Schema{Name: "balances", Reshape: b.reshape, Needs: []table.Need{needPerson}, Columns: append(slices.Clip(personColumns),
+		kindColumn, table.Column{Name: "balance", Required: true, Fits: table.IsAmount}, table.Column{Name: "allowance"}, table.Column{Name: "carried"},
 		column("expires", table.EndDate, "", ""), column("unit", table.Text, "units, einheit, unidad, 单位", "unit of measure, uom, time unit, unit type, maßeinheit, unidad de medida"),
 		column("date", table.Date, "as of, as at, as of date, balance date, stichtag, stand, 截至日期", "datum, fecha, 日期"),
 	)}

@@ -89,17 +89,12 @@ var personColumns = []table.Column{
 	column("name", table.Text, table.NameWords, "staff, staff member, team member, person, worker, names, mitarbeiter, empleado, nombre"),
 	column("first_name", table.Text, table.FirstNameWords, ""),
 	column("last_name", table.Text, table.LastNameWords, ""),
-	{Name: "id", Type: table.ID, When: func(has func(string) bool) bool { return needPerson(has) != nil }},
+	{Name: "id", Type: table.ID, When: func(has func(string) bool) bool { return !slices.ContainsFunc(needPerson, has) }},
 }
 
 var isPersonHeader = oneOf(headers(personColumns...)...)
 
-func needPerson(has func(string) bool) error {
-	if has("employee") || has("name") || has("first_name") || has("id") {
-		return nil
-	}
-	return &table.Error{Column: "employee", Message: "the file needs a column employee or a column name"}
-}
+var needPerson = table.Need{"employee", "name", "first_name", "id"}
 
 // prepare reads what all imports need before they open their file.
 func (in *Import) prepare(ctx context.Context) (err error) {
@@ -109,6 +104,7 @@ func (in *Import) prepare(ctx context.Context) (err error) {
 	if in.people, err = in.Roster.Store.Everyone(ctx, company); err != nil {
 		return err
 	}
+	in.Options.Roster = func() *names.Index { return in.people }
 	in.Options.Remembered, err = in.Roster.Store.ImportAnswers(ctx, company)
 	return err
 }

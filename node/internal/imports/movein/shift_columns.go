@@ -51,20 +51,18 @@ var (
 
 func shiftSchema(reshape table.Reshaper) table.Schema {
 	shift := shiftColumn
+	shift.Fits = isRange
+	date := dateColumn
+	date.Wanted = true
 	shift.When = func(has func(string) bool) bool { return !has("start_time") || !has("end_time") }
 	name := column("shift_name", table.Text, "", "shift, schicht, dienst, turno, 班次") // read only to tell work from other rows
 	name.When = func(has func(string) bool) bool { return !has("shift") }
 	return table.Schema{
 		Name: "shifts", Reshape: reshape,
-		Columns: append(slices.Clip(personColumns), dateColumn, startColumn, endColumn, shift, name, breakColumn, endDateColumn, table.TotalColumn,
+		Columns: append(slices.Clip(personColumns), date, startColumn, endColumn, shift, name, breakColumn, endDateColumn, table.TotalColumn,
 			column("break_start", table.Time, "lunch start, meal start, pausenbeginn, pause von, inicio de descanso, 休息开始, 午休开始", ""),
 			column("break_end", table.Time, "lunch end, meal end, pausenende, pause bis, fin de descanso, 休息结束, 午休结束", "")),
-		Check: func(has func(string) bool) error {
-			if (has("start_time") && has("end_time")) || (has("shift") && has("date")) {
-				return needPerson(has)
-			}
-			return errors.New("a rota needs a column for each date, or the columns date, start_time and end_time, or date and shift")
-		},
+		Needs: []table.Need{needPerson, {"start_time end_time", "shift date"}},
 	}
 }
 
@@ -93,7 +91,7 @@ func (s *shiftImport) cellSorter() table.Sorter {
 		answers = append(answers, a.Meaning)
 	}
 	for _, answer := range slices.Compact(slices.Sorted(slices.Values(answers))) {
-		if _, err := s.times.read(answer, ""); err == nil {
+		if _, err := s.times.read(answer, ""); err == nil && s.times.unknown == nil {
 			meanings = append(meanings, table.Meaning{Name: answer, Label: answer})
 		}
 	}
@@ -163,9 +161,9 @@ func (s *shiftImport) ask(ctx context.Context, r *table.Reader) error {
 	if jobs := jobsOf(s.times.workplace); jobs != nil {
 		sorters = append(sorters, table.Sorter{Topic: "job", What: "the job of a shift", Single: true, Meanings: jobs, Headers: headers(jobColumn)})
 	}
-	isMoney := table.HasWord(words("wage, wages, rate, pay, cost, costs, colour, color, area")...)
+	aboutCosts := table.HasWord(words("wage, wages, rate, pay, cost, costs, colour, color, area")...)
 	return r.Sort(ctx, table.Lacks{
 		Times: words("break_start, break_end"), Dates: words("date, end_date"), Amounts: words("break_length, total"),
-		Harmless: func(header string) bool { return aboutPerson(header) || isMoney(header) },
+		Harmless: func(header string) bool { return aboutPerson(header) || aboutCosts(header) },
 	}, sorters...)
 }

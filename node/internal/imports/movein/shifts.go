@@ -219,6 +219,10 @@ func (s *shiftImport) shiftsOf(row *table.Row, day *plannedDate, text, meaning s
 	if err != nil {
 		return nil, fault(badTimes, "shift", text, fmt.Sprintf("on %s %v", date, err))
 	}
+	for _, label := range s.times.unknown {
+		row.Doubts = append(row.Doubts, table.Finding{Line: row.Number, Code: table.ShiftWords, Value: label, IsApart: true,
+			Message: fmt.Sprintf("the words %.64q after the times do not name one of the company's jobs or sites", label)})
+	}
 	site := row.Means("site")
 	job := row.Means("job")
 	onCall := row.Means(statusTopic) == standby || row.Means(nameTopic) == standby
@@ -255,7 +259,7 @@ func (s *shiftImport) readBreak(row *table.Row, shift *attendance.Shift) error {
 	if isBlank(text) || shift.Standby {
 		return nil
 	}
-	if lunch, err := s.times.read(text, ""); err == nil && len(lunch) == 1 {
+	if lunch, err := s.times.read(text, ""); err == nil && len(lunch) == 1 && s.times.unknown == nil {
 		shift.Lunch = &attendance.Lunch{Start: lunch[0].Start, End: lunch[0].End}
 		return nil
 	}

@@ -2,7 +2,6 @@ package movein
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -41,14 +40,6 @@ var (
 	errTooLong  = errors.New("lasts more than 24 hours; split it between the two dates")
 	errMadeDate = errors.New("was turned into a date by a spreadsheet; write the times as 09:00-17:00")
 )
-
-// labelError explains the words after a shift's times. They are not passed over, because they may say that the shift is cancelled.
-func labelError(text string) error {
-	if strings.ContainsFunc(text, unicode.IsDigit) || !strings.ContainsFunc(text, unicode.IsLetter) {
-		return errNoTimes
-	}
-	return fmt.Errorf("has the words %.64q, which name none of the company's jobs or sites; add that job or site, or remove the words", strings.TrimSpace(text))
-}
 
 func beginsWithDigit(text string) bool {
 	first, _ := utf8.DecodeRuneInString(text)
@@ -106,6 +97,8 @@ type timesReader struct {
 	// twelveHours is set once a cell such as "9-5" has shown that the file's "5-11" need not be in the morning.
 	twelveHours bool
 	marked      bool // some cell has am or pm
+	// unknown has the words in the last cell that name no job or site. They are a doubt, because they may say that the shift is cancelled.
+	unknown []string
 }
 
 // observe must see every cell before the first is read.
@@ -123,6 +116,7 @@ func (r *timesReader) observe(cell string) {
 func (r *timesReader) read(cell, meaning string) (shifts []attendance.Shift, err error) {
 	text := clockWord.Replace(strings.ToLower(strings.Join(strings.Fields(table.PlainDigits(cell)), " ")))
 	labels := rangeForm.Split(text, -1)
+	r.unknown = nil
 	switch {
 	case table.IsDate(cell):
 		return nil, errMadeDate
@@ -137,7 +131,7 @@ func (r *timesReader) read(cell, meaning string) (shifts []attendance.Shift, err
 			return nil, errNoTimes
 		}
 		if !r.label(&s, labels[i+1]) {
-			return nil, labelError(labels[i+1])
+			return nil, errNoTimes
 		}
 		if start.open() && end.open() {
 			if start, err = r.settle(start, end, meaning, shifts); err != nil {
@@ -195,8 +189,7 @@ func (r *timesReader) settle(start, end writtenTime, meaning string, earlier []a
 	return start, nil
 }
 
-// label reads what follows the times of a shift, and reports whether that is nothing, a word for standby, or
-// exactly one job or site.
+// label reads what follows the times of a shift, and reports whether that is nothing or only words.
 func (r *timesReader) label(s *attendance.Shift, text string) bool {
 	text = strings.Trim(text, " ,;/&+|()@")
 	if slices.Contains([]string{"", "and", "und", "y"}, text) {
@@ -212,5 +205,11 @@ func (r *timesReader) label(s *attendance.Shift, text string) bool {
 		}
 	}
 	s.Standby = found == 0 && isStandby(text)
-	return found == 1 || s.Standby
+	if found == 1 || s.Standby {
+		return true
+	}
+	s.Site = ""
+	s.Job = ""
+	r.unknown = append(r.unknown, text)
+	return !strings.ContainsFunc(text, unicode.IsDigit) && strings.ContainsFunc(text, unicode.IsLetter)
 }

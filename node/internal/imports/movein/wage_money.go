@@ -62,6 +62,11 @@ func splitMoney(text string) (cell moneyCell, ok bool) {
 	return cell, (before == "" || after == "") && !strings.HasSuffix(strings.TrimLeft(before, "$€£¥ "), ",") && strings.Trim(before, "$€£¥ ") != "."
 }
 
+func isMoney(text string) bool {
+	_, ok := splitMoney(text)
+	return ok
+}
+
 // decimalMark returns the mark that a number proves to be the decimal one, or 0.
 func decimalMark(number string) byte {
 	last := strings.LastIndexAny(number, ".,")

@@ -66,8 +66,11 @@ func perOf(text string) wages.Per {
 // may end with one of the signs, as in "Hourly rate (EUR)".
 func wageSchema(hasJobs bool, signs ...string) table.Schema {
 	columns := slices.Clone(personColumns)
+	var needAmount table.Need
 	for i := range amountColumns {
 		c := amountColumns[i].Column
+		c.Fits = isMoney
+		needAmount = append(needAmount, c.Name)
 		for _, header := range headers(c) {
 			for _, sign := range signs {
 				c.Words = append(slices.Clip(c.Words), header+" "+sign)
@@ -86,14 +89,7 @@ func wageSchema(hasJobs bool, signs ...string) table.Schema {
 	if hasJobs {
 		columns = append(columns, jobColumn)
 	}
-	return table.Schema{Name: held.Wages, Columns: columns, Check: func(has func(string) bool) error {
-		for i := range amountColumns {
-			if has(amountColumns[i].Name) {
-				return needPerson(has)
-			}
-		}
-		return &table.Error{Column: "hourly", Message: "the file needs a column hourly, annual_salary, monthly_salary or weekly_salary"}
-	}}
+	return table.Schema{Name: held.Wages, Columns: columns, Needs: []table.Need{needPerson, needAmount}}
 }
 
 type wageImport struct {

@@ -47,7 +47,7 @@ func TestRatesAreReadAsPeopleSaveThem(t *testing.T) {
 		"rates without a time":       {"Name,Rate\nAnna Berg,14.50\nBen Ott,3000", "", "doubts period[2 3]"},
 		"no amounts":                 {"Name,Hourly\nAnna Berg,-14\nBen Ott,.5\nanna,14-16\n7,5%", "", "refused 2; refused 3; refused 4; refused 5"},
 		"two rates":                  {"Name,Hourly\nAnna Berg,14\nanna,15", "", "refused 2; refused 3"},
-		"no column":                  {"Name,Team\nAnna Berg,Bar", "", "!needs a column hourly"},
+		"no column":                  {"Name,Team\nAnna Berg,Bar", "", "!the column hourly is missing"},
 	}.check(t, (*Import).Wages)
 }
 

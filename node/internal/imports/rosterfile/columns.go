@@ -1,9 +1,9 @@
 package rosterfile
 
 import (
-	"errors"
 	"strings"
 
+	"github.com/punchclock/punchclock/node/internal/leave/ledger"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
 )
@@ -37,7 +37,9 @@ var (
 	fromColumn      = column("from", table.Date, fromWords+", effective from, effective date", "start, beginn, inicio, 开始时间")
 	toColumn        = column("to", table.EndDate, toWords, "end, ende, fin, 结束时间")
 	dateColumn      = column("date", table.Date, "datum, fecha, 日期", "请假日期")
-	removeColumn    = table.Column{Name: "remove", Words: words("delete, löschen, entfernen, eliminar, 删除"), Values: map[string][]string{
+	kindColumn      = table.Column{Name: "kind", Wanted: true, Fits: func(cell string) bool { return ledger.KindsNamed(cell) != nil },
+		Words: words("type, leave type, absence type, art, typ, abwesenheitsart, tipo, tipo de ausencia, 请假类型, 假期类型, 假别"), Fallback: words("reason, grund, motivo, 类型")}
+	removeColumn = table.Column{Name: "remove", Words: words("delete, löschen, entfernen, eliminar, 删除"), Values: map[string][]string{
 		"yes": words("y, x, true, ja, wahr, sí, verdadero, 是"), "no": words("n, false, nein, falsch, falso, 否"),
 	}}
 	partColumn = table.Column{Name: "part", Words: words("part of day, day part, tagesteil, umfang, parte, 时段"), Values: map[string][]string{
@@ -65,13 +67,8 @@ var schemas = map[roster.Kind]table.Schema{
 			column("flexitime_balance", table.Text, "gleitzeitsaldo, saldo horario", ""),
 			column("flexitime_from", table.Date, "gleitzeit ab, saldo desde", ""),
 		},
-		Check: func(has func(string) bool) error {
-			// A list of leavers needs no names. In any other file, their header has probably not been recognised.
-			if has("active_to") {
-				return nil
-			}
-			return needName(has)
-		},
+		// A list of leavers needs no names. In any other file, their header has probably not been recognised.
+		Needs: []table.Need{{"name", "first_name", "last_name", "active_to"}},
 	},
 	roster.Badges: orByName(table.Schema{Columns: []table.Column{
 		required(column("badge", table.ID, "badge id, badge number, badge no, card, card id, card number, card no, rfid, "+
@@ -92,9 +89,7 @@ var schemas = map[roster.Kind]table.Schema{
 	roster.Absences: orByName(table.Schema{
 		Columns: []table.Column{
 			employeeColumn, dateColumn, fromColumn, column("to", table.Date, toWords, "end, ende, fin, 结束时间"),
-			required(column("kind", table.Text, "type, leave type, absence type, art, typ, abwesenheitsart, tipo, tipo de ausencia, 请假类型, 假期类型, 假别",
-				"reason, grund, motivo, 类型")),
-			partColumn, column("hours", table.Text, "stunden, horas, 小时数, 时长(小时)", ""), column("minutes", table.Text, "minuten, minutos, 分钟数", ""),
+			kindColumn, partColumn, column("hours", table.Text, "stunden, horas, 小时数, 时长(小时)", ""), column("minutes", table.Text, "minuten, minutos, 分钟数", ""),
 			column("id", table.ID, "absence id, leave id", ""), removeColumn, statusColumn, daysColumn, halfDayColumn,
 			{Name: totalHoursColumn, MappedOnly: true},
 			edgeColumn("from_part", "start date breakdown, start date type, half day start"),
@@ -102,9 +97,7 @@ var schemas = map[roster.Kind]table.Schema{
 			timeColumn("start_time", "from time, time from, startzeit, uhrzeit von, hora de inicio, hora inicio, 开始时间"),
 			timeColumn("end_time", "to time, time to, endzeit, uhrzeit bis, hora de fin, hora fin, 结束时间"),
 		},
-		Check: func(has func(string) bool) error {
-			return need(has("date") || (has("from") && has("to")), "the column date is missing, or from and to")
-		},
+		Needs: []table.Need{{"from to", "date"}},
 	}),
 }
 
@@ -118,20 +111,7 @@ func orByName(s table.Schema) table.Schema {
 		c.When = without("employee")
 		s.Columns = append(s.Columns, c)
 	}
-	return table.Schema{Columns: s.Columns, Person: []string{"employee", "name", "first_name", "last_name"}, Check: func(has func(string) bool) error {
-		if !has("employee") && !has("name") && (!has("first_name") || !has("last_name")) {
-			return &table.Error{Column: "employee", Message: "the file needs a column employee or a column name"}
-		}
-		if s.Check == nil {
-			return nil
-		}
-		return s.Check(has)
-	}}
-}
-
-func need(ok bool, message string) error {
-	if ok {
-		return nil
-	}
-	return errors.New(message)
+	s.Person = []string{"employee", "name", "first_name", "last_name"}
+	s.Needs = append([]table.Need{{"employee", "name", "first_name last_name"}}, s.Needs...)
+	return s
 }

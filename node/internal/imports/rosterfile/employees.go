@@ -125,10 +125,6 @@ func hasName(has func(column string) bool) bool {
 	return has("name") || has("first_name") || has("last_name")
 }
 
-func needName(has func(column string) bool) error {
-	return need(hasName(has), "the column name is missing, or first_name and last_name")
-}
-
 // fullName builds a person's name from the name columns. The column name need not hold the full name: next to "Vorname",
 // the German "Name" is the last name, and next to "Apellidos", the Spanish "Nombre" is the first name.
 func fullName(r row) string {

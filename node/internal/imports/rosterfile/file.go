@@ -9,10 +9,12 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/punchclock/punchclock/node/internal/company/holidays"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -69,6 +71,12 @@ func (in Import) File(ctx context.Context, kind roster.Kind, file io.Reader, opt
 
 // table imports a CSV file or a workbook.
 func (in Import) table(ctx context.Context, kind roster.Kind, file io.Reader, schema table.Schema, opts *FileOptions) (Result, error) {
+	if kind != roster.Employees && kind != roster.Holidays {
+		opts.Roster = sync.OnceValue(func() *names.Index {
+			people, _ := in.Store.Everyone(ctx, in.Change.Company) // After a failure no column is proposed.
+			return cmp.Or(people, new(names.Index))
+		})
+	}
 	r, err := table.Open(ctx, file, schema, opts.Options)
 	if err == nil {
 		err = in.checkHeader(kind, r, &opts.Options)

@@ -19,7 +19,7 @@ func withoutIDs(schema table.Schema) table.Schema {
 			schema.Columns[i].Fallback = slices.Concat(c.Fallback, words("employee, mitarbeiter, empleado"))
 		}
 	}
-	schema.Check = needName
+	schema.Needs = []table.Need{{"name", "first_name", "last_name"}}
 	return schema
 }
 

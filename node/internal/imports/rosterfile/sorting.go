@@ -1,6 +1,7 @@
 package rosterfile
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,6 +19,9 @@ type sortedRows struct {
 	ended    []string        // the employees who have a stored last day, in order
 	timed    bool            // see splitMoments
 	remarks  []table.Witness // the unused columns of a list of holidays
+	answers  *table.Findings
+	// sharers has the ids beside each e-mail address, as far as it takes to tell that there are several.
+	sharers map[string][]string
 }
 
 // sort settles what the sorting columns of a file mean.
@@ -29,7 +33,10 @@ func (in Import) sort(ctx context.Context, kind roster.Kind, r *table.Reader) (*
 	if err := r.Sort(ctx, lacksOf(kind, r), sorters...); err != nil {
 		return nil, err
 	}
-	rows := &sortedRows{kind: kind, calendar: in.calendar}
+	rows := &sortedRows{kind: kind, calendar: in.calendar, answers: &r.Report().Findings}
+	if r.Has("email") {
+		rows.sharers = sharersIn(r)
+	}
 	if kind == roster.Holidays {
 		rows.remarks = r.Unused()
 	}
@@ -109,6 +116,11 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 		}
 	case s.kind == roster.Absences:
 		r.cells = splitMoments(r.cells, s.timed)
+		if !line.Has("kind") {
+			doubt := table.Found(table.NoKind, "no column says which type of time off the rows are")
+			r.findings = append(r.findings, doubt)
+			r.set("kind", cmp.Or(s.answers.Answer(doubt), "leave"))
+		}
 	case s.kind == roster.Badges && r.Field("to") != "":
 		return nil // a lost badge still accounts for the punches until its last day
 	}
@@ -120,7 +132,7 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 	if r.Field("remove") == "yes" {
 		return nil
 	}
-	if _, value := line.MeansBy(absenceTopic); isApproved(line.Field("status")) && saysPending(value) {
+	if _, value := line.MeansBy(absenceTopic); line.Field("status") != "" && isApproved(line.Field("status")) && saysPending(value) {
 		r.findings = append(r.findings, table.Found(table.MaybePending, "the row is approved, but is also marked %q", value))
 	} else if err := skipMarked(line, absenceTopic); err != nil {
 		return err
@@ -158,7 +170,25 @@ var isWorkedWord = table.OneOf(workedWords...)
 // saysWorked reports whether a remark marks a date of a list of holidays as a make-up working day.
 func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark) }
 
+func sharersIn(r *table.Reader) map[string][]string {
+	sharers := make(map[string][]string)
+	for line := range r.Rows {
+		email := strings.ToLower(line.Field("email"))
+		id := cmp.Or(line.Field("employee"), fullName(row{cells: line}))
+		if known := sharers[email]; email != "" && len(known) < 2 && !slices.Contains(known, id) {
+			sharers[email] = append(known, id)
+		}
+	}
+	return sharers
+}
+
 func (s *sortedRows) employee(r *row, line *table.Row) error {
+	// An address signs one person in, so one that a file gives to several people, such as the office's, can be nobody's.
+	if email := strings.ToLower(line.Field("email")); len(s.sharers[email]) > 1 {
+		r.set("email", "")
+		r.findings = append(r.findings, table.Finding{Code: "shared_email", Value: email,
+			Message: fmt.Sprintf("several people have the address %.64q, so it is left out", email)})
+	}
 	if site := line.Means(siteTopic); site != "" {
 		r.set("site", site)
 	}

@@ -21,7 +21,7 @@ func lacksOf(kind roster.Kind, r *table.Reader) table.Lacks {
 		return table.Lacks{Dates: words("active_from,active_to"), NoDates: r.Has("active_from") && r.Has("active_to"), NoAmounts: true, Harmless: aboutStaff}
 	case roster.Absences:
 		return table.Lacks{
-			Labels: words("part,from_part,to_part,half_day,status"), Dates: words("from,to"), Times: timeColumns,
+			Labels: words("kind,part,from_part,to_part,half_day,status"), Dates: words("from,to"), Times: timeColumns,
 			Amounts: words("days,total_hours,hours,minutes"), Harmless: aboutRequests,
 		}
 	case roster.Holidays:

@@ -88,6 +88,7 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 	}
 	if opts.People != nil {
 		opts.Remembered = opts.People.Company().Answers
+		opts.Roster = opts.People.Index
 	}
 	t, err := openTable(ctx, file, cfg.Zone == nil, opts)
 	if err == nil && t.Has("user") && !t.userIsName {

@@ -16,33 +16,21 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
-var personColumns = []string{"employee", "user", "name", "last_name", "first_name", "payroll_id"}
+var personColumns = []string{"employee", "name", "user", "last_name", "first_name", "payroll_id"}
 
 var punchSchema = table.Schema{
 	Name: "punches", Excluding: []string{"employee", "user", "name"}, Excluded: []string{"employee", "user"},
 	Columns: slices.Concat([]table.Column{
 		{Name: "employee", Type: table.ID, Words: employeeHeaders},
 		{Name: "user", Type: table.ID, Words: userHeaders},
-		{Name: "date", Type: table.Date, Words: words("Punch Date, Fecha, Datum, 日期, 打卡日期"), Fallback: words("考勤日期")},
+		{Name: "date", Type: table.Date, Wanted: true, Words: words("Punch Date, Fecha, Datum, 日期, 打卡日期"), Fallback: words("考勤日期")},
 		{Name: "time", Type: table.Time, Several: true, Words: timeHeaders, Fallback: words("时间, 考勤时间")},
 		{Name: "kind", When: onePerRow, Words: kindHeaders, Fallback: words("Status, Type, Event, Action, Estado, Tipo, Evento, Art, Typ, Buchung, 类型")},
 		{Name: "verify", Words: words("Mode")},
 		{Name: "note", FreeText: true, Fallback: words("Notes, Comment, Nota, Comentario, Notiz, Bemerkung, 备注")},
 	}, table.TimecardColumns, []table.Column{{Name: "id", When: onePerRow}}),
 	Person: personColumns,
-	Check: func(has func(string) bool) error {
-		switch missing := table.TimecardMissing(has); {
-		case !has("time") && !has("in"):
-			return errors.New("the column time is missing, or the columns in and out")
-		case missing != "":
-			return &table.Error{Column: missing, Message: "the column " + missing + " is missing"}
-		case has("out") && (has("kind") || has("id")):
-			return errors.New("the columns kind and id need one punch in each row, and so exclude the column out")
-		case !slices.ContainsFunc(personColumns, has):
-			return errors.New("one of the columns employee and user is needed, or name")
-		}
-		return nil
-	},
+	Needs:  []table.Need{{"in out", "time"}, personColumns}, Check: table.CheckPairs,
 }
 
 func onePerRow(has func(string) bool) bool { return has("time") && !has("out") }
@@ -105,12 +93,7 @@ func openRows(ctx context.Context, file *io.SectionReader, opts table.Options) (
 		// If several sheets fit, a sheet of single punches with ids wins over the daily summaries beside it. Releases
 		// that do not read timecards choose that sheet too.
 		plain := punchSchema
-		plain.Check = func(has func(string) bool) error {
-			if has("time") && (has("employee") || has("user")) {
-				return punchSchema.Check(has)
-			}
-			return e
-		}
+		plain.Needs = []table.Need{{"time"}, {"employee", "user"}}
 		if only, failed := table.Open(ctx, fromStart(file), plain, opts); failed == nil {
 			return only, nil
 		}

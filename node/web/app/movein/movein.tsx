@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { Field } from "../lib/form";
-import type { ControlProps } from "../people/import_choices";
+import { type ControlProps, faultOf } from "../people/import_choices";
 import { t } from "./texts";
 
 /** Lets a code such as E stand for times. The node then offers those times among the code's meanings. */
@@ -30,9 +30,9 @@ function Codes({ result, choices, choose }: ControlProps): VNode | null {
 }
 
 export function MoveInControls(props: ControlProps): VNode {
-  const { kind, fault, result, choices, choose } = props;
+  const { kind, faults, result, choices, choose } = props;
   const dateLabel = kind === "wages" ? "rateDate" : kind === "shifts" ? "firstDate" : "balanceDate";
-  const lacksDate = fault?.code === "needs_date" || (kind === "balances" && fault?.candidates && !fault.matched?.date);
+  const lacksDate = faultOf(faults, "needs_date");
   const pick = (input: HTMLInputElement): void => {
     if (input.value && input.validity.valid) choose({ date: input.value });
   };
@@ -45,7 +45,7 @@ export function MoveInControls(props: ControlProps): VNode {
         </Field>
       )}
       {kind === "balances" && <p class="soft">{t("balanceHint")}</p>}
-      {result?.saved_as && <p class="notice info">{t(result.saved_as)}</p>}
+      {!faults && result?.saved_as && <p class="notice info">{t(result.saved_as)}</p>}
     </>
   );
 }

@@ -7,15 +7,16 @@ import { call, type Params, Refusal, refresh, useLoad } from "../lib/api";
 import { Form, Message } from "../lib/form";
 import { locale } from "../lib/text";
 import { Dialog, Loaded, toast } from "../lib/ui";
-import { brokenRule, word } from "../lib/words";
+import { word } from "../lib/words";
 import { MoveInControls } from "../movein/movein";
 import { HolidayPreview } from "../settings/calendar";
 import { Effect } from "../settings/effect";
 import { ImpactNote } from "../settings/impact";
-import { type Choices, Controls, fields, type Kind, missingColumns, type Reading } from "./import_choices";
+import { type Choices, Controls, type Fault, fields, type Kind, missingColumns, type Reading } from "./import_choices";
 import { asBadges, badgeWord, hasManyPINs, partWord, storeInSmallParts, wholeOrInParts } from "./import_people";
 import { Detail, faulty, label, Outcome, Preview, type Result } from "./import_result";
 import { fault, t } from "./import_texts";
+import { type FileProblem, readOrAsk } from "./import_trial";
 
 export const maxBytes = 4 << 20; // no node takes more
 
@@ -74,22 +75,18 @@ export function inTurn<T>(send: () => Promise<T>): Promise<T> {
   return next;
 }
 
-export function asReading(error: unknown): Reading {
-  if (!(error instanceof Refusal) || brokenRule(error.problem)) throw error;
-  const { result, fault: cause } = error.problem as Reading;
-  if (error.code === "too_large") return { result, fault: { code: result ? "too_many" : "too_large", message: "" } };
-  if (!cause) throw error;
-  return { fault: cause };
-}
-
 /** Asks for everything that is missing before a file can be read, or says why it cannot be. */
-export function Question({ kind, cause, choices }: { kind: Kind; cause: NonNullable<Reading["fault"]>; choices: Choices }): VNode | null {
-  if (cause.code === "unknown_encoding") return null; // it is asked like a doubt
+export function Question({ faults, choices }: { faults: Fault[]; choices: Choices }): VNode | null {
+  const [cause] = faults;
+  if (!cause || cause.code === "unknown_encoding") return null; // it is asked like a doubt
   const either = new Intl.ListFormat(locale(), { type: "disjunction" });
-  const missing = missingColumns(kind, choices, cause).map((group) => either.format(group.map((name) => label(name))));
-  const lines = missing.map((field) => fault("missing_column", { field }));
-  const text = cause.code !== "missing_column" && fault.maybe(cause.code, { field: label(cause.column), value: cause.value ?? "" });
-  if (text) lines.unshift(text);
+  const others = faults.flatMap(
+    ({ code, column, value = "" }) => (code !== "missing_column" && fault.maybe(code, { field: label(column), value })) || [],
+  );
+  const missing = missingColumns(faults).map((group) =>
+    fault("missing_column", { field: either.format(group.map((name) => label(name))) }),
+  );
+  const lines = [...new Set([...others, ...missing])];
 
   const isExact = lines.length > 0;
   if (!isExact && !cause.candidates && cause.code !== "bad_option") lines.push(fault("unreadable"));
@@ -116,7 +113,7 @@ export function withoutRows({ held, file }: Result, { answer }: Choices): string
 export const asQuery = (choices: Choices): Params => ({ ...choices, map: Object.entries(choices.map).map((pair) => pair.join("=")) });
 
 /** A dry run, with the header of the column of badges if a file of people has one. */
-type Trial = Reading & { badges?: string };
+type DryRun = Reading & { badges?: string };
 
 /** Asks the node whether a file of people can also be read as a file of badges. */
 async function findBadges({ file: report }: Result, choices: Choices, file?: Blob): Promise<string | undefined> {
@@ -124,7 +121,7 @@ async function findBadges({ file: report }: Result, choices: Choices, file?: Blo
   const query = { ...asQuery(asBadges(report, choices)), kind: "badges", dry_run: true };
   const result = await call("post", "/v1/roster/{kind}", query, file).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error;
-    return (error.problem as Reading).result;
+    return (error.problem as FileProblem).result;
   });
   return result?.file?.columns.find(({ column }) => column === "badge")?.header;
 }
@@ -135,11 +132,12 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   const [done, setDone] = useState<Result>();
   const [progress, setProgress] = useState(0);
   const copy = useRef<Blob | undefined>(undefined); // what was previewed is what is imported, even if the file changes meanwhile
-  const send = async (dry: boolean, expected?: Result): Promise<Result> => {
+  const send = async (given: Choices, expected?: Result): Promise<Result> => {
+    const dry = !expected;
     if (file.size > maxBytes) throw new Message(fault("too_large"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
     const post = (more: Params): Promise<Result> => {
-      const query = { ...asQuery(choices), dry_run: dry, impact: dry };
+      const query = { ...asQuery(given), dry_run: dry, impact: dry && given === choices };
       if (kind === "shifts") return call("post", "/v1/shifts/import", query, copy.current);
       if (kind === "wages") return call("post", "/v1/wages/import", query, copy.current);
       if (kind === "balances") return call("post", "/v1/leave-balances/import", query, copy.current);
@@ -148,12 +146,12 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
     if (kind !== "employees") return post({});
     return expected && hasManyPINs(expected) ? storeInSmallParts(post, setProgress) : wholeOrInParts(post);
   };
-  const dryRun = async (): Promise<Trial> => {
-    const result = await send(true);
-    return { result, badges: kind === "employees" ? await findBadges(result, choices, copy.current) : undefined };
+  const dryRun = async (given: Choices): Promise<DryRun> => {
+    const result = await send(given);
+    return { result, badges: kind === "employees" ? await findBadges(result, given, copy.current) : undefined };
   };
-  const loaded = useLoad(JSON.stringify(choices), (): Promise<Trial> => inTurn(dryRun).catch(asReading));
-  const last = useRef<Trial | undefined>(undefined); // stays on the screen during the next dry run, so that controls keep the focus
+  const loaded = useLoad(JSON.stringify(choices), (): Promise<DryRun> => inTurn(() => readOrAsk(kind, choices, dryRun)));
+  const last = useRef<DryRun | undefined>(undefined); // stays on the screen during the next dry run, so that controls keep the focus
   last.current = loaded.data ?? last.current;
   const choose = (changes: Partial<Choices>): void => setChoices({ ...choices, ...changes });
   const close = (): void => {
@@ -163,7 +161,7 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
   const badges = last.current?.badges;
   const proceed = (result: Result): void => (badges && result.file ? setBadgeStep(asBadges(result.file, choices, badges)) : close());
   const confirm = async (expected: Result): Promise<void> => {
-    const result = await inTurn(() => send(false, expected)).finally(() => setProgress(0));
+    const result = await inTurn(() => send(choices, expected)).finally(() => setProgress(0));
     if (stored(result).n) toast(t("done", stored(result)));
     else if (!result.held) toast(t(result.file?.learned || choices.answer?.length ? "answersSaved" : "nothing"));
     if (!result.held && faulty(result).length === faulty(expected).length) return proceed(result);
@@ -186,19 +184,19 @@ function Review({ kind, calendar, file, start, onClose }: Props & { file: File; 
     );
   return (
     <Loaded from={{ ...loaded, data: last.current }}>
-      {({ result, fault: cause }) => (
+      {({ result, faults, trial }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
-          {cause && <Question kind={kind} cause={cause} choices={choices} />}
+          {faults && <Question faults={faults} choices={choices} />}
           {result?.file && <Preview file={result.file} />}
           {badges && <p class="notice info">{badgeWord("follow", { header: badges })}</p>}
-          <Controls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />
-          <MoveInControls kind={kind} result={result} fault={cause} choices={choices} choose={choose} />
+          <Controls kind={kind} result={result} faults={faults} trial={trial} choices={choices} choose={choose} />
+          <MoveInControls kind={kind} result={result ?? trial} faults={faults} choices={choices} choose={choose} />
           {result?.holidays && <HolidayPreview list={result.holidays} />}
           {result && <Outcome result={result} />}
           {kind === "holidays" ? <ImpactNote impact={result?.impact} /> : <Effect impact={result?.impact} />}
           {loaded.data &&
             result &&
-            !cause &&
+            !faults &&
             (submit(result) ? (
               <Form submit={submit(result)} onSubmit={() => confirm(result)} onCancel={onClose}>
                 <p role="status">{progress > 0 && partWord("progress", { n: progress, total: result.read })}</p>

@@ -22,31 +22,18 @@ export const fields = {
 
 export type Kind = keyof typeof fields;
 
-const person = ["employee", "name", "first_name", "last_name", "user", "payroll_id", "id"];
-
-/**
- * Each kind of file needs one column from each of its groups. The node names only the first column that it misses, so the page uses
- * these to ask for all of them at once. They never stop a file that the node accepts.
- */
-const needs: Record<Kind, string[][]> = {
-  punches: [person, ["in", "time"], ["out", "time"]],
-  employees: [["employee"], ["name", "first_name", "last_name", "active_to"]],
-  badges: [["badge"], person],
-  shifts: [person, ["date", "start_time"], ["start_time", "shift"], ["end_time", "shift"]],
-  balances: [person, ["balance"]],
-  wages: [person, ["hourly", "annual_salary", "monthly_salary", "weekly_salary", "salary", "rate"]],
-  assignments: [person, ["schedule"], ["from"]],
-  holidays: [["date"], ["name"]],
-  absences: [person, ["kind"], ["from", "date"], ["to", "date"]],
-};
+export type Fault = Schemas["FileFault"];
 
 /** Returns the columns to ask for, each with its most usual alternative. */
-export function missingColumns(kind: Kind, choices: Choices, fault: Reading["fault"]): string[][] {
-  if (!fault?.candidates || !["missing_column", "no_header"].includes(fault.code)) return [];
-  const has = (name: string): boolean => Boolean(fault.matched?.[name] || (name === "employee" && choices.ids_from_names));
-  const groups = needs[kind].filter((group) => !group.some(has)).map((group) => group.slice(0, 2));
-  return fault.column && !groups.flat().includes(fault.column) ? [[fault.column], ...groups] : groups;
+export function missingColumns(faults: Fault[]): string[][] {
+  const groups = faults.flatMap(({ code, column, missing }) => {
+    if (missing) return missing.map((each) => [each.column].concat(each.or ?? []));
+    return code === "missing_column" && column ? [[column]] : [];
+  });
+  return [...new Map(groups.map((group) => [group[0], group])).values()];
 }
+
+export const faultOf = (faults: Fault[] | undefined, code: string): Fault | undefined => faults?.find((fault) => fault.code === code);
 
 export interface Choices {
   map: Record<string, string>;
@@ -60,12 +47,16 @@ export interface Choices {
   ids_from_names?: boolean;
   rebuild?: boolean;
   repeat_names?: string;
+  source?: string;
+  zone?: string;
 }
 
 /** The response to a dry run. */
 export interface Reading {
   result?: Result;
-  fault?: Schemas["FileFault"];
+  faults?: Fault[];
+  /** The result with a likely answer to each fault. Only its questions are shown. */
+  trial?: Result;
 }
 
 export interface ControlProps extends Reading {
@@ -108,23 +99,24 @@ function Check({ text, on, set }: { text: string; on?: boolean; set(on: boolean)
   );
 }
 
-function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode | null {
+function Columns({ kind, choices, choose, result, faults = [], trial }: ControlProps): VNode | null {
   const file = result?.file;
-  const asked = /column|header/.test(fault?.code ?? "") ? fault?.candidates : undefined;
+  const fault = faults.find(({ code }) => code === "missing_column" || code === "no_header");
+  const asked = fault?.candidates;
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
   if (!headers) return null;
   const all = file?.fields ?? fields[kind];
   const usual = fields[kind].filter((name) => all.includes(name));
   const further = all.toSorted((a, b) => a.replace(/\D+/, "").localeCompare(b.replace(/\D+/, ""))); // such as in2, after the others
-  const missing = missingColumns(kind, choices, fault).flat();
-  const ambiguous = fault?.code === "ambiguous_column" ? fault.column : undefined;
-  const names = ambiguous ? [ambiguous] : [...new Set([...usual, ...further, ...Object.keys(choices.map), ...missing])];
+  const missing = missingColumns(faults).flat();
+  const names = [...new Set([...usual, ...further, ...Object.keys(choices.map), ...missing])];
   const current = (name: string): string | undefined =>
     choices.map[name] ?? fault?.matched?.[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
   const pick = (name: string, header: string): void => {
     const others = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
     const ignore = choices.ignore?.filter((other) => other !== header) ?? [];
-    const means = choices.means?.filter((answer) => !answer.startsWith(`${header}:`));
+    const wasAssumed = trial?.file?.columns.some((match) => match.column === name && match.header === header);
+    const means = choices.means?.filter((answer) => wasAssumed || !answer.startsWith(`${header}:`));
     choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
   };
   return (
@@ -138,7 +130,7 @@ function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode 
               key={name}
               label={label(name, file)}
               value={current(name)}
-              empty={ambiguous || missing.includes(name) ? undefined : t("automatic")}
+              empty={missing.includes(name) ? undefined : t("automatic")}
               missing={missing.includes(name)}
               options={[...headers, ""]}
               name={(header) => heading(header) || t("unused")}
@@ -151,13 +143,11 @@ function Columns({ kind, choices, choose, result, fault }: ControlProps): VNode 
 }
 
 export function Controls(props: ControlProps): VNode {
-  const { kind, choices, choose, result, fault } = props;
-  const sheets = (fault?.code === "ambiguous_sheet" ? fault.candidates : (fault?.sheets ?? result?.file?.sheets)) ?? [];
-  // Columns that were matched before any sheet could be read are meant for the sheet that is chosen now.
-  const keepsColumns = Boolean(fault) && !choices.sheet;
-  const lacksIds =
-    (fault?.code === "missing_column" && fault.column !== "name") ||
-    result?.refused.some((line) => line.field === "employee" && !line.fault?.held);
+  const { kind, choices, choose, result, faults = [], trial } = props;
+  const sheets = faultOf(faults, "ambiguous_sheet")?.candidates ?? faults[0]?.sheets ?? result?.file?.sheets ?? [];
+  // What was answered before any sheet could be read is meant for the sheet that is chosen now.
+  const forgotten = faults.length && !choices.sheet ? {} : { map: {}, ignore: [], means: [], answer: [] };
+  const lacksIds = missingColumns(faults).length > 0 || result?.refused.some((line) => line.field === "employee" && !line.fault?.held);
   const { employee: _, ...map } = choices.map;
   return (
     <>
@@ -167,14 +157,25 @@ export function Controls(props: ControlProps): VNode {
           value={choices.sheet ?? result?.file?.sheet}
           options={sheets}
           name={String}
-          pick={(sheet) => choose({ sheet, map: keepsColumns ? choices.map : {}, ignore: [], means: [], answer: [] })}
+          pick={(sheet) => choose({ sheet, ...forgotten })}
         />
       )}
-      <Doubts {...props} />
+      {faults
+        .filter(({ code }) => code === "ambiguous_column")
+        .map(({ column = "", candidates = [] }) => (
+          <Select
+            key={column}
+            label={label(column)}
+            options={[...candidates, ""]}
+            name={(header) => heading(header) || t("unused")}
+            pick={(header) => choose({ map: { ...choices.map, [column]: header } })}
+          />
+        ))}
       <Columns {...props} />
       {kind === "employees" && (lacksIds || choices.ids_from_names) && (
         <Check text={t("noIds")} on={choices.ids_from_names} set={(on) => choose({ ids_from_names: on, map })} />
       )}
+      <Doubts {...props} result={result ?? trial} />
       {(choices.rebuild || result?.refused.some((line) => line.code === "conflict")) && (
         <Check text={t("rebuild")} on={choices.rebuild} set={(rebuild) => choose({ rebuild })} />
       )}

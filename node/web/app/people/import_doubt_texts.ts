@@ -144,6 +144,20 @@ export const doubtText = texts({
     "البطاقة مع شخص آخر في تلك المدة. تُحتسب التسجيلات لمن يبدأ لاحقًا.",
     "同一时期另有他人持有此工卡，打卡将记给较晚开始的持卡人。",
   ],
+  no_kind: [
+    "No column names the type of time off. Which type are these rows?",
+    "Keine Spalte nennt die Art der Abwesenheit. Welche Art haben diese Zeilen?",
+    "Ninguna columna indica el tipo de ausencia. ¿De qué tipo son estas filas?",
+    "لا يذكر أي عمود نوع الإجازة. ما نوع هذه الصفوف؟",
+    "没有任何一列注明假期类型。这些行是哪种假期？",
+  ],
+  shift_words: [
+    "“{value}” follows the times of a shift, but is none of your jobs or sites. Plan these shifts without it?",
+    "„{value}“ steht hinter den Zeiten einer Schicht, ist aber keine Ihrer Tätigkeiten und kein Standort. Diese Schichten ohne die Angabe planen?",
+    "«{value}» sigue al horario de un turno, pero no es uno de tus puestos ni de tus sedes. ¿Planificar estos turnos sin ese dato?",
+    "يأتي «{value}» بعد أوقات وردية، لكنه ليس من وظائفك أو مواقعك. هل تُخطَّط هذه الورديات من دونه؟",
+    "班次时间后写有“{value}”，但它不是你的岗位或地点。要忽略它并安排这些班次吗？",
+  ],
   maybe_pending: [
     "The row is marked as both approved and pending. Import it as approved?",
     "Die Zeile ist als genehmigt und als offen markiert. Als genehmigt importieren?",
@@ -385,6 +399,8 @@ export const answerText = texts({
     "以合计为准，差额算作休息",
   ],
   not_work_keep: ["They are work", "Sie sind Arbeit", "Son trabajo", "إنها عمل", "是工作"],
+  no_kind_leave: ["Annual leave", "Urlaub", "Vacaciones", "إجازة سنوية", "年假"],
+  no_kind_sick: ["Sickness", "Krankheit", "Enfermedad", "إجازة مرضية", "病假"],
   days: ["Days", "Tage", "Días", "أيام", "天"],
   hours: ["Hours", "Stunden", "Horas", "ساعات", "小时"],
   included: [

@@ -29,11 +29,11 @@ export function recalled(file: Schemas["FileReport"] | undefined, parameter: str
 }
 
 /** Returns a reading's doubts. A remembered option is among them as an answered one, so that it can be changed in the same way. */
-function doubtsOf({ result, fault }: Reading): Doubt[] {
+function doubtsOf({ result, faults }: Reading): Doubt[] {
   const list = (result?.doubts ?? []).filter(({ code }) => code !== "dependent");
   for (const [parameter, { code, names }] of Object.entries(fileWide)) {
     const answer = recalled(result?.file, parameter);
-    if (!answer && fault?.code !== code) continue;
+    if (!answer && !faults?.some((fault) => fault.code === code)) continue;
     const choices = [...new Set(names.concat(answer ?? []))].map((name) => ({ name, parameter, value: name, effect: "" }));
     list.push({ code, answer, choices, rows: 0, examples: [], lines: [] });
   }
@@ -66,7 +66,7 @@ function without(choices: Choices, { name, parameter, value }: Choice): Choices 
   return { ...choices, [parameter]: Array.isArray(given) ? given.filter((other) => other !== value) : undefined };
 }
 
-function withChoice(choices: Choices, { code, column }: Doubt, { name, parameter, value }: Choice): Choices {
+function withChoice(choices: Choices, { column }: Doubt, { name, parameter, value }: Choice): Choices {
   const means = choices.means?.filter((answer) => !answer.startsWith(`${column}:`));
   switch (parameter) {
     case "map":
@@ -74,7 +74,7 @@ function withChoice(choices: Choices, { code, column }: Doubt, { name, parameter
     case "ignore":
       return { ...choices, means, ignore: [...(choices.ignore ?? []), value] };
     case "answer":
-      return { ...choices, answer: [...(choices.answer ?? []).filter((other) => !other.startsWith(`${code}=`)), value] };
+      return { ...choices, answer: [...(choices.answer ?? []).filter((other) => !other.startsWith(value.slice(0, -name.length))), value] };
     case "encoding":
       return withEncoding(choices, value);
     default:
@@ -106,7 +106,7 @@ function ChoiceText({ code, choice: { name, parameter, sample, effect } }: { cod
 }
 
 /** The values of these doubts say nothing that the question does not. */
-const withoutValues = ["unused_column", "period", "no_times", "too_long"];
+const withoutValues = ["unused_column", "period", "no_times", "too_long", "shift_words"];
 
 function Examples({ doubt }: { doubt: Doubt }): VNode {
   const { code, examples, rows } = doubt;

@@ -3,9 +3,10 @@
 import { type Params, Refusal, type Schemas } from "../lib/api";
 import { describe, Message } from "../lib/form";
 import { texts } from "../lib/text";
-import type { Choices, Reading } from "./import_choices";
+import type { Choices } from "./import_choices";
 import { recalled } from "./import_doubts";
 import type { Result } from "./import_result";
+import type { FileProblem } from "./import_trial";
 
 export const badgeWord = texts({
   follow: [
@@ -91,7 +92,7 @@ export async function wholeOrInParts(send: Send): Promise<Result> {
   try {
     return await send({});
   } catch (error) {
-    if (!(error instanceof Refusal) || error.code !== "too_large" || (error.problem as Reading).result) throw error;
+    if (!(error instanceof Refusal) || error.code !== "too_large" || (error.problem as FileProblem).result) throw error;
   }
   return inParts(send, rowsPerPart);
 }

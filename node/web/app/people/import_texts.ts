@@ -219,6 +219,13 @@ export const t = texts({
     "يطابق مجموع الصف أوقاته، لكن اليوم يُدفع {value} وفق قواعدك للاستراحات والتقريب والاعتماد.",
     "该行的合计与其时间一致，但按您的休息、取整和审批规则，当天计薪 {value}。",
   ],
+  note_shared_email: [
+    "Several people have the address {value}, so it is left out.",
+    "Mehrere Personen haben die Adresse {value}, deshalb wird sie ausgelassen.",
+    "Varias personas tienen la dirección {value}, así que se omite.",
+    "العنوان {value} مشترك بين عدة أشخاص، لذا يُستبعد.",
+    "多人使用地址 {value}，因此不导入该地址。",
+  ],
   note_loose_id: [
     "The ID “{value}” is read as the one that differs only in letter case or leading zeros.",
     "Die ID „{value}“ gilt als die, die nur in Großschreibung oder führenden Nullen abweicht.",

@@ -8,10 +8,11 @@ import { Field, Form, Message } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { asQuery, asReading, ImportDialog, inTurn, maxBytes, Question, withoutRows } from "../people/import";
-import { type Choices, Controls, type Reading, Select } from "../people/import_choices";
+import { asQuery, ImportDialog, inTurn, maxBytes, Question, withoutRows } from "../people/import";
+import { type Choices, Controls, faultOf, type Reading, Select } from "../people/import_choices";
 import { Outcome, Preview, type Result } from "../people/import_result";
 import { column, fault, t as shared } from "../people/import_texts";
+import { readOrAsk } from "../people/import_trial";
 import { Effect } from "../settings/effect";
 import { Earlier, type KindOf, type Mode, useKindOf, whyNotUndone } from "./import_earlier";
 import { ImportList } from "./import_list";
@@ -120,7 +121,7 @@ function preview({ file, punches }: PunchFile, kindOf: KindOf): Schemas["FileRep
   return { format: "", header_line: 0, rows: 0, ignored: file?.ignored, columns, preview: rows };
 }
 
-function ClockControls({ clock, set, result, fault: cause }: Reading & { clock: Clock; set(changes: Clock): void }): VNode {
+function ClockControls({ clock, set, result, faults, trial }: Reading & { clock: Clock; set(changes: Clock): void }): VNode {
   return (
     <div class="columns">
       <Select
@@ -130,7 +131,7 @@ function ClockControls({ clock, set, result, fault: cause }: Reading & { clock: 
         name={(zone) => zone || t("ownZone")}
         pick={(zone) => set({ zone })}
       />
-      {(clock.source || cause?.code === "needs_terminal") && (
+      {(clock.source || faultOf(faults, "needs_terminal")) && (
         <Field label={t("source")}>
           <input
             defaultValue={clock.source}
@@ -139,7 +140,7 @@ function ClockControls({ clock, set, result, fault: cause }: Reading & { clock: 
           />
         </Field>
       )}
-      {(clock.repeated_hour || result?.refused.some((line) => line.fault?.code === "repeated_hour")) && (
+      {(clock.repeated_hour || (result ?? trial)?.refused.some((line) => line.fault?.code === "repeated_hour")) && (
         <Select
           label={t("repeated")}
           value={clock.repeated_hour}
@@ -161,17 +162,19 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
   const choose = (changes: Partial<Choices> & Options): void => setChoices({ ...choices, ...changes });
   const [conflicts, setConflicts] = useState(0);
   const copy = useRef<Blob | undefined>(undefined); // what was previewed is what is imported, even if the file changes meanwhile
-  const compare = async (more: Params): Promise<PunchFile> => {
+  const compare = async (more: Params, given: Choices = choices): Promise<PunchFile> => {
     if (file.size > maxBytes) throw new Message(fault("too_many_punches"));
     copy.current ??= new Blob([await file.arrayBuffer().catch(() => Promise.reject(new Message(fault("unreadable"))))]);
-    return inTurn(() => call("post", "/v1/punch-files", { ...asQuery(choices), ...more }, copy.current));
+    return inTurn(() => call("post", "/v1/punch-files", { ...asQuery(given), ...more }, copy.current));
   };
   const loaded = useLoad(
     JSON.stringify([choices, conflicts]),
     (): Promise<Reading & { read?: PunchFile }> =>
-      compare({ impact: true }).then(
-        (read) => ({ read, result: expected(read) }),
-        (error: unknown) => (isConflict(error) ? Promise.reject(whyNotUndone(error)) : asReading(error)),
+      readOrAsk("punches", choices, (given) =>
+        compare({ impact: given === choices }, given).then(
+          (read) => ({ read, result: expected(read) }),
+          (error: unknown) => Promise.reject(isConflict(error) ? whyNotUndone(error) : error),
+        ),
       ),
   );
   // A retry after an interruption sends the same again. A new comparison would differ, because a part is stored by then.
@@ -223,9 +226,9 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
     );
   return (
     <Loaded from={{ ...loaded, data: last.current }}>
-      {({ read, result, fault: cause }) => (
+      {({ read, result, faults, trial }) => (
         <div class="stack" aria-busy={!loaded.data && !loaded.error}>
-          {cause && <Question kind="punches" cause={{ ...cause, code: reworded[cause.code] ?? cause.code }} choices={choices} />}
+          {faults && <Question faults={faults.map((each) => ({ ...each, code: reworded[each.code] ?? each.code }))} choices={choices} />}
           {conflicts > 0 && (
             <p role="alert" class="notice bad">
               {t("outdated")}
@@ -234,8 +237,8 @@ function Review({ file, onClose }: { file: File; onClose(): void }): VNode {
           {read && read.punches.length > 0 && <Preview file={preview(read, kindOf)} />}
           {/* The controls are only hidden while the punches are sent, because they know the doubts that are already answered. */}
           <div class="stack" hidden={settled !== undefined}>
-            <Controls kind="punches" result={result} fault={cause} choices={choices} choose={choose} />
-            <ClockControls result={result} fault={cause} clock={choices} set={choose} />
+            <Controls kind="punches" result={result} faults={faults} trial={trial} choices={choices} choose={choose} />
+            <ClockControls result={result} faults={faults} trial={trial} clock={choices} set={choose} />
             {read && <Earlier read={read} mode={mode} set={(next) => choose({ mode: next })} />}
           </div>
           {result && <Outcome result={result} inPunches />}
