@@ -7,7 +7,7 @@ import (
 )
 
 // exponentForm requires the plus sign, because 12E45 is a valid hexadecimal badge.
-var exponentForm = regexp.MustCompile(`^\d+([.,]\d+)?[eE]\+\d+$`)
+var exponentForm = regexp.MustCompile(`^-?\d+([.,]\d+)?[eE]\+\d+$`)
 
 // formulaErrors are what a failed formula leaves in a cell, in English, German and Spanish.
 var formulaErrors = numbered("#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #SPILL!", "#NV #BEZUG! #WERT! #ZAHL!",

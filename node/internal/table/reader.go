@@ -252,6 +252,9 @@ func (r *Reader) checkShape(rec record) *Error {
 
 var totalWords = numbered("total totals subtotal grandtotal", "summe gesamt gesamtergebnis", "totales totalgeneral", "合计 总计 小计")
 
+// IsTotal reports whether a cell is the label of a row of totals.
+func IsTotal(cell string) bool { return totalWords[Fold(cell)] > 0 }
+
 // checkIsData refuses the rows that exported reports have between their data: repeated headers and totals.
 func (r *Reader) checkIsData(rec record) *Error {
 	var headers, labels, numbers int

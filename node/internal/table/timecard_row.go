@@ -255,6 +255,7 @@ var (
 // BreakLength reads the length of a break. A number without a unit in the cell or header is hours up to 2, and
 // minutes from 5. In between, it is hours only if it has decimals.
 func BreakLength(text, header string) (time.Duration, bool) {
+	text = PlainDigits(text)
 	if p := clockLength.FindStringSubmatch(text); p != nil {
 		length, err := time.ParseDuration(p[1] + "h" + p[2] + "m0" + p[3] + "s")
 		return length, err == nil

@@ -7,8 +7,6 @@ import (
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/punchclock/punchclock/node/punch"
 )
 
 // Totals compares the totals that a timecard states with the hours that its rows give. A difference is a doubt, unless the
@@ -34,11 +32,11 @@ type Totals struct {
 // statedRow is a row with its total.
 type statedRow struct {
 	statement
-	line   int
-	hours  time.Duration
-	breaks time.Duration
-	open   int  // how many more starts than ends the row has
-	fits   bool // the total agrees with the times
+	line      int
+	hours     time.Duration
+	breaks    time.Duration
+	openSince time.Time // the last of the listed punches, if it is an in
+	fits      bool      // the total agrees with the times
 }
 
 // maxDeferred is as many rows as a preview has days.
@@ -53,8 +51,8 @@ func (r *Reader) Totals(sample Sample) *Totals {
 	return t
 }
 
-// Begin starts a row. The punches of a row with nothing but a break belong to the row above, and so it needs no Begin.
-func (t *Totals) Begin(row *Row, person string, start time.Time) {
+// Add adds a row with the hours of its punches, which are zero unless each of its starts has an end.
+func (t *Totals) Add(row *Row, person string, start time.Time, h ShiftHours) {
 	if t.lengths.IsEmpty() {
 		return
 	}
@@ -66,7 +64,7 @@ func (t *Totals) Begin(row *Row, person string, start time.Time) {
 		t.person = person
 		t.earlier = 0
 	}
-	t.day = append(t.day, statedRow{statement: t.lengths.statedIn(row), line: row.Number})
+	t.day = append(t.day, statedRow{statement: t.lengths.statedIn(row), line: row.Number, hours: h.Net, breaks: h.Gross - h.Net})
 }
 
 // Skip checks a row that has no times, and so adds no hours. One without a date sums up other rows.
@@ -100,40 +98,18 @@ func (t *Totals) CheckUnpunched(ctx context.Context) error {
 
 // AddListed adds one of the punches that a day has in one cell, which alternate between in and out.
 func (t *Totals) AddListed(row *Row, person string, at time.Time) {
-	if t.reader.shape.several == 0 {
+	if t.reader.shape.several == 0 || t.lengths.IsEmpty() {
 		return
 	}
 	if len(t.day) == 0 || t.day[len(t.day)-1].line != row.Number {
-		t.Begin(row, person, at)
+		t.Add(row, person, at, ShiftHours{})
 	}
-	if len(t.day) > 0 && t.day[len(t.day)-1].open > 0 {
-		t.Add(punch.Out, at)
+	last := &t.day[len(t.day)-1]
+	if last.openSince.IsZero() {
+		last.openSince = at
 	} else {
-		t.Add(punch.In, at)
-	}
-}
-
-// Add adds a punch to the current row.
-func (t *Totals) Add(kind punch.Kind, at time.Time) {
-	if len(t.day) == 0 {
-		return
-	}
-	// The hours are the sum of all ends less the sum of all starts. Counting from a fixed instant keeps those sums small.
-	row := &t.day[len(t.day)-1]
-	since := time.Duration(at.Unix()-time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC).Unix()) * time.Second
-	switch kind {
-	case punch.BreakStart:
-		row.breaks -= since
-	case punch.BreakEnd:
-		row.breaks += since
-	default:
-	}
-	if kind == punch.In || kind == punch.BreakEnd {
-		row.hours -= since
-		row.open++
-	} else {
-		row.hours += since
-		row.open--
+		last.hours += at.Sub(last.openSince)
+		last.openSince = time.Time{}
 	}
 }
 
@@ -141,7 +117,7 @@ func (t *Totals) Add(kind punch.Kind, at time.Time) {
 func (t *Totals) Finish() {
 	var whole, running time.Duration
 	for i := range t.day {
-		if t.day[i].open != 0 {
+		if !t.day[i].openSince.IsZero() {
 			t.day[i].hours = 0
 		}
 		whole += t.day[i].hours

@@ -136,6 +136,9 @@ func (in *Import) person(row *table.Row) (string, error) {
 	row.Doubts = append(row.Doubts, found...)
 	text := cmp.Or(matched, name)
 	id, err := in.people.Find(text)
+	if err != nil && table.IsTotal(text) {
+		return "", table.Skipping("the line is a total")
+	}
 	if err != nil {
 		return "", fault(table.UnknownPerson, "employee", text, err)
 	}

@@ -194,6 +194,7 @@ var balances = examples{
 	"Chinese":                 {"工号,年假额度,已休年假,剩余年假天数,病假余额（小时）\nanna,10,7,3天,8", "2027-01-01", `anna "leave" 3 days on 01, allowance 10; anna "sick" 8 hours on 01`},
 	"one type":                {"Name,Annual allowance,Days taken,Holiday remaining\nanna,30,27,3", "2027-01-01", `anna "leave" 3 days on 01, allowance 30`},
 	"a sign behind":           {"Name,Balance\nanna,3.25-", "2027-01-01", `anna "leave" -3.25 on 01`},
+	"an exponent and a total": {"Name,Balance\nanna,-1.5E+00\nTotal,-1.5", "2027-01-01", `anna "leave" -1.5 on 01`},
 	"no date":                 {"Name,Balance\nanna,3", "", "!--date"},
 	"types across":            {"ID,VacationBalance,Sick leave (hours)\nanna,-1.5,7:30\n7,,8", "2027-01-01", `anna "leave" -1.5 on 01; anna "sick" 7.5 hours on 01; 7 "sick" 8 hours on 01`},
 	"types down":              {"Name,Leave type,Balance,Unit,As of\nanna,PTO,12.125,Hours,2027-01-02\nanna,Study leave,2,,2027-01-02", "", `anna "leave" 12.125 hours on 02; anna "study" 2 on 02`},

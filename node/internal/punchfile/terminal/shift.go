@@ -133,19 +133,18 @@ func (r *Reader) closeShift() {
 	if complete && t.Has("out") && !t.card.Undoing {
 		t.totals.Worked(&s.row, hours, func(want time.Duration) bool { return r.fit(want, hours) })
 	}
+	hours, _ = hoursOf(s.punches) // Worked may have changed the breaks.
 	if !complete {
-		hours.Net = 0
+		hours = table.ShiftHours{}
 	}
 	r.mark(s.row.Number, s.findings, hours.Net)
+	first := &s.punches[0]
 	if t.Has("out") {
-		t.totals.Begin(&s.row, s.punches[0].Employee, s.punches[0].At)
+		t.totals.Add(&s.row, first.Employee, first.At, hours)
+	} else {
+		t.totals.AddListed(&s.row, first.Employee, first.At)
 	}
 	for _, p := range s.punches {
-		if t.Has("out") {
-			t.totals.Add(p.Kind, p.At)
-		} else {
-			t.totals.AddListed(&s.row, p.Employee, p.At)
-		}
 		r.ready = append(r.ready, result{punch: p})
 	}
 	*s = openShift{}
