@@ -117,7 +117,7 @@ func (c *boundColumn) readDate(text string, dates *dateEvidence) (string, *Error
 	if c.Type == EndDate && strings.HasPrefix(text, noEnd+"T") {
 		return "", nil
 	}
-	m, ok := parseMoment(dates.serials.read(text, c.Type))
+	m, ok := dates.parse(dates.serials.read(text, c.Type))
 	if !ok {
 		return text, nil
 	}

@@ -14,10 +14,25 @@ type dateEvidence struct {
 	given    DateOrder
 	ruledOut map[byte][len(orders)]bool
 	serials  serialDates
+	parsed   map[string]moment
 
 	usual       DateOrder           // applies where the file settles nothing
 	first, last [len(orders)]string // the range of the file's dates in each order
 	doubt       []Finding           // about the last date that could not be settled
+}
+
+// parse is parseMoment with a cache, because a file repeats its dates and times, and is read several times.
+func (e *dateEvidence) parse(text string) (moment, bool) {
+	const mostCached = 4096
+	m, known := e.parsed[text]
+	if known {
+		return m, true
+	}
+	m, ok := parseMoment(text)
+	if ok && e.parsed != nil && len(e.parsed) < mostCached {
+		e.parsed[strings.Clone(text)] = m // the original would keep a streamed file's text alive
+	}
+	return m, ok
 }
 
 // possible returns the readings of a date that the options allow.

@@ -42,7 +42,8 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	}
 	opts.MaxBytes = cmp.Or(opts.MaxBytes, MaxBytes)
 	opts.MaxRows = cmp.Or(opts.MaxRows, MaxRows)
-	r := &Reader{opts: opts, compared: make(map[int]bool), dates: dateEvidence{given: opts.DateOrder, ruledOut: make(map[byte][len(orders)]bool)}}
+	r := &Reader{opts: opts, compared: make(map[int]bool)}
+	r.dates = dateEvidence{given: opts.DateOrder, ruledOut: make(map[byte][len(orders)]bool), parsed: make(map[string]moment)}
 	if err := r.report.Give(opts.Answers); err != nil {
 		return nil, err
 	}
@@ -229,7 +230,7 @@ func (r *Reader) observeDates(rec record) (doubtful bool) {
 		if len(text) < 5 || number(text[:4]) >= 1000 { // a date that starts with its year proves nothing
 			continue
 		}
-		if m, ok := parseMoment(text); ok && r.dates.observe(m) {
+		if m, ok := r.dates.parse(text); ok && r.dates.observe(m) {
 			doubtful = true
 		}
 	}

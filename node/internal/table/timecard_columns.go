@@ -3,6 +3,7 @@ package table
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -30,7 +31,12 @@ const maxPairs = 6
 func list(words string) []string { return strings.Split(words, ", ") }
 
 // numberedHeaders returns the name of the nth column of a kind: in, in2, in3.
-func numberedHeaders(name string, n int) string { return strings.TrimSuffix(fmt.Sprint(name, n), "1") }
+func numberedHeaders(name string, n int) string {
+	if n == 1 {
+		return name
+	}
+	return name + strconv.Itoa(n)
+}
 
 // series returns the maxPairs columns of one kind, such as in, in2 and in3. They match both numbered and repeated
 // headers.
