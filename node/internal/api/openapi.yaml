@@ -9171,7 +9171,7 @@ components:
         What is wrong with a file or a line. Codes are stable, and more may be added.
 
         - Files: `too_large`, `unsupported_format`, `damaged_file`, `bad_option`, `no_header`, `missing_column`,
-          `ambiguous_column`, `unknown_sheet`, `ambiguous_sheet`.
+          `ambiguous_column`, `repeated_columns`, `unknown_sheet`, `ambiguous_sheet`.
         - Lines: `long_line`, `bad_quote`, `bad_text`, `field_count`, `repeated_header`, `totals_row`, `damaged_cell`, `bad_date`,
           `repeated_entry`, `unknown_person`, `contradiction`, and the code of each doubt.
         - Punches: `needs_terminal`, `bad_value`, `bad_shift`, `repeated_hour`, `future`, `tangled`.

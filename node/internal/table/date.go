@@ -12,7 +12,7 @@ import (
 var orders = [...]DateOrder{DMY, MDY, YMD}
 
 var (
-	clockForm     = regexp.MustCompile(`(?i)^(\d\d?):(\d\d)(?::(\d\d)([.,]\d{1,9})?)? ?(?:([ap])\.? ?m\.?|uhr|h)?$`)
+	clockForm     = regexp.MustCompile(`(?i)^(\d\d?):(\d\d)(?::(\d\d)([.,]\d{1,9})?)? ?(?:([ap])(?:\.? ?m\.?)?|uhr|h)?$`)
 	colonlessForm = regexp.MustCompile(`(?i)^((?:.* )?\d\d?)(?:\.(\d\d))?( ?[ap]m)$`)
 	numericForm   = regexp.MustCompile(`^(\d{4}|\d\d?)([-./]) ?(\d\d?)([-./]) ?(\d{4}|\d\d?)\.?$`)
 	compactForm   = regexp.MustCompile(`^((?:19|20|99)\d\d)(\d\d)(\d\d)$`)

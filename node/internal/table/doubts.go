@@ -9,6 +9,7 @@ const (
 	Unexplained        Code = "unexplained" // a value in a column that sorts the rows
 	UnusedColumn       Code = "unused_column"
 	Unnamed            Code = "unnamed"
+	TwoDates           Code = "two_dates"
 	HiddenRow          Code = "hidden_row"
 )
 
@@ -41,6 +42,8 @@ const (
 // The doubts about people, time off and shifts.
 const (
 	Rehire         Code = "rehire"
+	Vacancy        Code = "vacancy"
+	NoLastDay      Code = "no_last_day"
 	BadgeOverlap   Code = "badge_overlap"
 	ScheduleBegins Code = "schedule_begins"
 	OtherDays      Code = "days"
@@ -115,6 +118,7 @@ var doubts = map[Code]doubt{
 
 	UnusedColumn: {forValue, []answer{}},
 	Unnamed:      {forLayout, []answer{}},
+	TwoDates:     {forLayout, []answer{{"date", "the column of dates counts"}, {"time", "the date inside the time counts"}}},
 	HiddenRow:    keeping(never, "import the hidden rows too"),
 
 	UnknownEmployee: keeping(forValue, "store the rows under that id, for a person who is added later"),
@@ -136,6 +140,8 @@ var doubts = map[Code]doubt{
 	LosesCorrection: keeping(never, "replace the shift, and lose the correction"),
 
 	Rehire:         keeping(never, "employ the person again"),
+	Vacancy:        keeping(forValue, "it is a person"),
+	NoLastDay:      {forLayout, []answer{{"calendar", "they are calendar days"}, {"weekdays", "they are the days from Monday to Friday"}}},
 	BadgeOverlap:   keeping(forLayout, "the holder who begins later gets the punches"),
 	ScheduleBegins: keeping(never, "the earlier days have no shifts"),
 	OtherDays:      keeping(forLayout, "the dates count"),

@@ -19,6 +19,7 @@ const (
 	NoHeader          Code = "no_header"
 	MissingColumn     Code = "missing_column"
 	AmbiguousColumn   Code = "ambiguous_column"
+	RepeatedColumns   Code = "repeated_columns"
 	UnknownSheet      Code = "unknown_sheet"
 	AmbiguousSheet    Code = "ambiguous_sheet"
 )

@@ -2,6 +2,7 @@ package table
 
 import (
 	"context"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -53,6 +54,20 @@ func (h *header) dropTimestamps(schema Schema) {
 	if slices.ContainsFunc(kept, isDate) {
 		h.matches = kept
 	}
+}
+
+// withoutEmptyIDs returns a map of columns that also leaves out the columns of ids which a program exports although nobody has filled
+// them in. They would hide the names beside them.
+func (h *header) withoutEmptyIDs(mapped map[string]string) map[string]string {
+	all := maps.Clone(mapped)
+	sample := slices.DeleteFunc(h.sample(), func(fields []string) bool { return len(fields) < 2 })
+	for _, m := range h.matches {
+		isFilled := func(fields []string) bool { return plainCell(fields, m.Position-1) != "" }
+		if m.By != "map" && slices.Contains(list("employee, user, payroll_id"), m.Column) && len(sample) > 0 && !slices.ContainsFunc(sample, isFilled) {
+			all[m.Column] = ""
+		}
+	}
+	return all
 }
 
 // sample returns the first rows below the header. No single row can stand for a column, because the first may be a second line of

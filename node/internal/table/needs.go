@@ -98,6 +98,10 @@ type proposal struct {
 // checkColumns returns the fault of the header, if any. If columns are missing, the fault lists all of them.
 func (r *Reader) checkColumns(schema Schema) error {
 	h := r.header
+	if repeated := h.mostRepeated(); h.err != nil && repeated != "" {
+		return errorf(RepeatedColumns, "the heading %q comes more than %d times, as in a table with columns for each day or month, "+
+			"which cannot be imported; export a list with a row for each", repeated, maxPairs).at(h.line)
+	}
 	if h.err != nil && (h.err.Candidates == nil || (h.err.Code != MissingColumn && h.err.Code != NoHeader)) {
 		return h.err
 	}
@@ -107,7 +111,7 @@ func (r *Reader) checkColumns(schema Schema) error {
 	}
 	missing := p.missing()
 	if h.err == nil && missing == nil {
-		return nil
+		return p.checkIDs()
 	}
 	if h.err == nil {
 		h.err = h.lacks([]string{missing[0].Column}).at(h.line)
@@ -123,6 +127,43 @@ func (r *Reader) checkColumns(schema Schema) error {
 		}
 	}
 	return h.err
+}
+
+// mostRepeated returns a heading that comes more often than any import could use it, or "".
+func (h *header) mostRepeated() string {
+	counts := make(map[string]int)
+	for i, word := range h.folded {
+		counts[word]++
+		if word != "" && counts[word] > maxPairs {
+			return h.cells[i]
+		}
+	}
+	return ""
+}
+
+// checkIDs asks which column has the people's ids if the one that is read has none of the roster's, and another has. A list of punches
+// is exempt, because it may have the numbers of badges.
+func (p *proposal) checkIDs() error {
+	h := p.header
+	at := slices.IndexFunc(h.matches, func(m Match) bool { return m.Column == "employee" && m.By != "map" })
+	if at < 0 || p.opts.Roster == nil || h.has("time") {
+		return nil
+	}
+	own := h.matches[at]
+	isKnown := func(fields []string) bool {
+		_, err := p.opts.Roster().Find(plainCell(fields, own.Position-1))
+		return err == nil || p.opts.Roster().Nearly(plainCell(fields, own.Position-1)) != ""
+	}
+	for i, other := range h.cells {
+		if p.chosen[i] || h.ignores(i) || !identifies(other) || describes(other) || slices.ContainsFunc(p.sample, isKnown) {
+			continue
+		}
+		if mostly(p.sample, i, p.opts.Roster().Has) {
+			return errorf(AmbiguousColumn, "the column %q has none of the roster's ids, but %q has; choose one with --map employee=HEADER",
+				own.Header, other).at(h.line).choose("employee", []string{h.name(i), own.Header})
+		}
+	}
+	return nil
 }
 
 func (p *proposal) take(index int) {
@@ -155,6 +196,9 @@ func (p *proposal) meet(ways [][]string) (missing []Missing) {
 	for n, way := range ways {
 		for _, column := range way {
 			indexes[n] = append(indexes[n], p.likely(column, indexes[n]))
+		}
+		if slices.Equal(way, list("first_name, last_name")) {
+			indexes[n] = p.likelyNames()
 		}
 	}
 	best := max(0, slices.IndexFunc(indexes, func(found []int) bool { return !slices.Contains(found, -1) }))
@@ -196,6 +240,24 @@ func (p *proposal) likely(name string, except []int) int {
 		}
 	}
 	return best
+}
+
+// likelyNames returns two neighbouring columns that together have the name of somebody in the roster.
+func (p *proposal) likelyNames() []int {
+	for i := 1; p.opts.Roster != nil && i < len(p.header.cells); i++ {
+		for _, pair := range [][]int{{i - 1, i}, {i, i - 1}} {
+			isName := func(fields []string) bool {
+				first := plainCell(fields, pair[0])
+				last := plainCell(fields, pair[1])
+				_, err := p.opts.Roster().Find(first + " " + last)
+				return err == nil && first != "" && last != ""
+			}
+			if slices.ContainsFunc(p.sample, isName) {
+				return pair
+			}
+		}
+	}
+	return []int{-1, -1}
 }
 
 // testOf returns the test for the cells of a column, or nil if they can be anything.

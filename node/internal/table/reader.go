@@ -28,11 +28,12 @@ type Reader struct {
 	cursor  plainRows
 	sorting *sorting
 
-	isLegacy bool      // the text is not UTF-8
-	ofFile   []Finding // the doubts about every row
-	unused   []unusedColumn
-	compared map[int]bool // the columns that are witnesses
-	hidden   map[int]bool // the rows that a workbook hides
+	isLegacy        bool // the text is not UTF-8
+	hasDistantDates bool
+	ofFile          []Finding // the doubts about every row
+	unused          []unusedColumn
+	compared        map[int]bool // the columns that are witnesses
+	hidden          map[int]bool // the rows that a workbook hides
 }
 
 // Open reads and examines a whole file. An *Error is a fault of the file or the options; other errors are from reading.
@@ -69,6 +70,7 @@ func Open(ctx context.Context, file io.Reader, schema Schema, opts Options) (*Re
 	if err := r.survey(ctx, opts.MaxRows); err != nil {
 		return nil, err
 	}
+	r.findDistantDates()
 	r.Rewind()
 	return r, nil
 }
@@ -125,11 +127,21 @@ func (r *Reader) findHeader(ctx context.Context, text scanner, separators string
 	}
 	r.report.layout = layoutOf(schema.Name, text, line, r.opts.Remembered)
 	r.opts.Map = r.withRememberedColumns(schema)
-	find := func(text scanner) *header { return findHeader(ctx, text, separators, schema, r.opts) }
+	find := func(text scanner) *header {
+		opts := r.opts
+		h := findHeader(ctx, text, separators, schema, opts)
+		if opts.Map = h.withoutEmptyIDs(opts.Map); len(opts.Map) == len(r.opts.Map) {
+			return h
+		}
+		if other := findHeader(ctx, text, separators, schema, opts); other.found() || len(h.sample()) > fewRows {
+			return other
+		}
+		return h
+	}
 	if r.isLegacy {
 		return r.openLegacy(text.rest, find)
 	}
-	if len(r.opts.Map)+len(r.opts.Ignore) > 0 {
+	if len(r.header.withoutEmptyIDs(r.opts.Map))+len(r.opts.Ignore) > 0 {
 		r.header = find(text)
 	}
 	return nil
@@ -319,7 +331,7 @@ func (r *Reader) doubtedRow(rec record) Row {
 	if row.Err != nil && r.ofFile == nil {
 		return row
 	}
-	row.Doubts = slices.Concat(r.ofFile, r.dates.doubt, r.sorting.openIn(&row))
+	row.Doubts = slices.Concat(r.ofFile, r.dates.doubt, r.settleDates(&row), r.sorting.openIn(&row))
 	for _, c := range r.unused {
 		if !saysNothing(plainCell(rec.fields, c.index)) {
 			row.Doubts = append(row.Doubts, c.doubt)

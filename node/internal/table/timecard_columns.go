@@ -131,7 +131,7 @@ func PunchLacks(has func(string) bool) Lacks {
 	}
 	return Lacks{
 		Labels: list("break_type"), Times: []string{next("in"), next("out"), next("break_start"), next("break_end")},
-		Dates: list("in_date, out_date"), Amounts: list("break_length, total"), Harmless: isHarmless,
+		Dates: list("in_date, out_date"), Amounts: list("break_length, total, zone"), Harmless: isHarmless,
 	}
 }
 

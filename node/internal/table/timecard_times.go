@@ -16,7 +16,7 @@ const longestNight = 16 * time.Hour
 const NextDay = "次日"
 
 var (
-	halfOfDay    = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|[上下]午`)
+	halfOfDay    = regexp.MustCompile(`(?i)\d\PL?[ap]\.? ?m\b|:\d\d ?[ap]$|[上下]午`)
 	compactClock = regexp.MustCompile(`^([01]?\d|2[0-4])([0-5]\d)$`)
 )
 

@@ -154,7 +154,13 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			{card + ",Pay Code\nanna,<-3>,06:00,09:00,Regular\nanna,<-3>,12:00,16:00,X7", "mode=replace", "unexplained[3] dependent[2]", "8.00"},
 			{card + "\nanna,<-3>,06:00,09:00\nanna,<-3>,12:00,4 o'clock", "mode=replace", `dependent[2] out: "` + "4 o'clock" + `" must be a date and a time of day, such as 2026-11-28 08:51`, "8.00"},
 		},
-		"24 hours":                {{"Employee ID,In,Out,Total\nanna,<-4> 07:00,<-3> 07:00,24", "", "too_long[2]", "0.00"}},
+		"24 hours": {{"Employee ID,In,Out,Total\nanna,<-4> 07:00,<-3> 07:00,24", "", "too_long[2]", "0.00"}},
+		"a date beside times with another date": {
+			{card + "\nanna,<-3>,<-40> 08:00,<-40> 16:00\nanna,<-41>,<-40> 18:00,<-40> 19:00", "", "two_dates[2 3]", "0.00"},
+			{card + "\nanna,<-3>,<-40> 08:00,<-40> 16:00\nanna,<-2>,<-40> 22:00,<-39> 01:00", "answer=two_dates=date", "", "11.00"},
+		},
+		"a night's work date":     {{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00", "", "", "2.00"}},
+		"an empty column of ids":  {{"First Name,Last Name,Employee Number,Date,In,Out\nAnna,Berg,,<-3>,08:00a,04:00p", "", "", "8.00"}},
 		"400 days":                {{card + "\nanna,<-400>,08:00,16:00", "", "too_old[2]", "0.00"}},
 		"a tick for a paid break": {{card + ",Break,Break Paid\nanna,<-3>,08:00,16:00,30,Yes", "", "", "8.00"}},
 		"a shorter total, and next month's": {
@@ -251,6 +257,10 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 		"unpaid time off without an unpaid type": {
 			{"employee,kind,date,unpaid\nanna,leave,<-2>,1\nanna,leave,<-1>,0", "means=unpaid:1=unpaid&means=unpaid:0=import",
 				`kind: "unpaid: 1" marks unpaid time off; add an unpaid type of leave in the settings, and give that value this type as its meaning`, "8.00"},
+		},
+		"a first day and a length": {
+			{"employee,kind,Start date,Days\nanna,leave,<-6>,3\nanna,leave,<-2>,1", "", "no_last_day[2]", "8.00"},
+			{"", "answer=no_last_day=calendar", "", "32.00"},
 		},
 		"no type": {
 			{"employee,date\nanna,<-3>", "", "no_kind[2]", "0.00"},
@@ -466,6 +476,7 @@ func TestAFaultListsAllMissingColumnsWithLikelyHeaders(t *testing.T) {
 		{timecards, "Kuka,Milloin,Created\nanna,<-3> 08:00,<-2> 09:00", "time=Milloin employee=Kuka"},
 		{timeOffFile, "Name,Sent,Request Start Date,Request End Date,Request Type\nAnna Berg,<-9>,<-3>,<-2>,AL", "from=Request Start Date to=Request End Date kind=Request Type"},
 		{timeOffFile, "Name,Type\nAnna Berg,sick", "from= to="},
+		{timecards, "L,F,Date,In,Out\nBerg,Anna,<-3>,08:00,16:00", "first_name=F last_name=L"},
 		{"shifts/import", "Kuka,Date,Vuoro\nAnna Berg,<3>,9-17", "name=Kuka shift=Vuoro"},
 	} {
 		type problem struct {
@@ -479,6 +490,42 @@ func TestAFaultListsAllMissingColumnsWithLikelyHeaders(t *testing.T) {
 		}
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%q lacks %q, want %s", c.file, got, c.want)
+		}
+	}
+}
+
+func TestARotaWithTwoDatesInARowIsPlannedOnTheChosenOne(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.followImports("shifts/import", shown("/v1/shifts?employee=anna&fresh=1&from="+s.DateIn(3)+"&to="+s.DateIn(3), "employees.0.days.0.target_seconds"), []importStep{
+		{"Date,Start,End,Employee\n<3>,<40> 19:00,<40> 23:00,Anna Berg", "", "two_dates[2]", "28800"},
+		{"", "answer=two_dates=date", "", "14400"},
+	})
+}
+
+func TestAVacancyIsNotEmployedUnasked(t *testing.T) {
+	t.Parallel()
+	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.2.name"), []importStep{
+		{"Employee ID,Name\nv1,North_Center_Vacant", "", "vacancy[2]", "none"},
+	})
+}
+
+func TestAFileThatCannotBeReadNamesTheTrueCause(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	for file, want := range map[string]string{
+		"EmployeeID,VisibleID,Date,In,Out\n1,00123,<-3>,08:00,16:00":                                     "ambiguous_column[VisibleID EmployeeID]",
+		"Nome" + strings.Repeat(",Entrada,Saída", 7) + "\nAnna Berg" + strings.Repeat(",08:00,16:00", 7): "repeated_columns[]",
+	} {
+		type problem struct {
+			Fault struct {
+				Code       string
+				Candidates []string
+			}
+		}
+		fault := Call[problem](s, s.Token, "POST /v1/"+timecards, []byte(s.expand(file, "")), 400).Fault
+		if got := fmt.Sprint(fault.Code, fault.Candidates); got != want {
+			t.Errorf("%q gives %s, want %s", file, got, want)
 		}
 	}
 }

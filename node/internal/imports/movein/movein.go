@@ -94,7 +94,7 @@ var personColumns = []table.Column{
 
 var isPersonHeader = oneOf(headers(personColumns...)...)
 
-var needPerson = table.Need{"employee", "name", "first_name", "id"}
+var needPerson = table.Need{"employee", "name", "first_name last_name", "first_name", "id"}
 
 // prepare reads what all imports need before they open their file.
 func (in *Import) prepare(ctx context.Context) (err error) {

@@ -1,7 +1,9 @@
 package rosterfile
 
 import (
+	"cmp"
 	"strconv"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
@@ -11,6 +13,35 @@ import (
 
 // maxAbsenceDays bounds the dates that one line may cover. It allows three years of parental leave.
 const maxAbsenceDays = 1100
+
+// completeAbsence asks for the type and the last day if a file has no column for them, and applies the answers.
+func completeAbsence(r *row, answers *table.Findings) {
+	ask := func(code table.Code, message string) string {
+		r.findings = append(r.findings, table.Finding{Code: code, Message: message})
+		return answers.Answer(table.Finding{Code: code})
+	}
+	if !r.Has("kind") {
+		r.set("kind", cmp.Or(ask(table.NoKind, "no column says which type of time off the rows are"), "leave"))
+	}
+	last, err := attendance.ParseDate(r.Field("from"))
+	days, stated := amount(r.Field("days"))
+	if r.Has("to") || r.Has("date") || err != nil || !stated || days <= 0 || days > maxAbsenceDays {
+		return
+	}
+	onlyWeekdays := days > 1 && ask(table.NoLastDay, "the row has a number of days instead of a last day") == "weekdays"
+	for left := days; ; last++ {
+		if !onlyWeekdays || (last.Weekday() != time.Saturday && last.Weekday() != time.Sunday) {
+			left--
+		}
+		if left <= 0 {
+			break
+		}
+	}
+	r.set("to", last.String())
+	if days > 1 && !onlyWeekdays && wholeDays.MatchString(r.Field("days")) {
+		r.set("days", "") // Calendar days say nothing about the working days.
+	}
+}
 
 // absences returns an entry for each date of a line.
 func (in Import) absences(r row) (list []roster.Absence, err error) {

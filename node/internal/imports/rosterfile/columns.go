@@ -97,7 +97,7 @@ var schemas = map[roster.Kind]table.Schema{
 			timeColumn("start_time", "from time, time from, startzeit, uhrzeit von, hora de inicio, hora inicio, 开始时间"),
 			timeColumn("end_time", "to time, time to, endzeit, uhrzeit bis, hora de fin, hora fin, 结束时间"),
 		},
-		Needs: []table.Need{{"from to", "date"}},
+		Needs: []table.Need{{"from to", "from days", "date"}},
 	}),
 }
 

@@ -116,11 +116,7 @@ func (s *sortedRows) apply(r *row, line *table.Row) error {
 		}
 	case s.kind == roster.Absences:
 		r.cells = splitMoments(r.cells, s.timed)
-		if !line.Has("kind") {
-			doubt := table.Found(table.NoKind, "no column says which type of time off the rows are")
-			r.findings = append(r.findings, doubt)
-			r.set("kind", cmp.Or(s.answers.Answer(doubt), "leave"))
-		}
+		completeAbsence(r, s.answers)
 	case s.kind == roster.Badges && r.Field("to") != "":
 		return nil // a lost badge still accounts for the punches until its last day
 	}
@@ -170,6 +166,8 @@ var isWorkedWord = table.OneOf(workedWords...)
 // saysWorked reports whether a remark marks a date of a list of holidays as a make-up working day.
 func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark) }
 
+var saysVacant = table.HasWord(words("vacant, vacancy, tbd, tbh, tba, open position, unfilled, vakant, unbesetzt, 空缺")...)
+
 func sharersIn(r *table.Reader) map[string][]string {
 	sharers := make(map[string][]string)
 	for line := range r.Rows {
@@ -188,6 +186,9 @@ func (s *sortedRows) employee(r *row, line *table.Row) error {
 		r.set("email", "")
 		r.findings = append(r.findings, table.Finding{Code: "shared_email", Value: email,
 			Message: fmt.Sprintf("several people have the address %.64q, so it is left out", email)})
+	}
+	if name := fullName(*r); saysVacant(name) {
+		r.findings = append(r.findings, table.Finding{Code: table.Vacancy, Value: name, Message: fmt.Sprintf("%.64q may be a post that nobody holds", name)})
 	}
 	if site := line.Means(siteTopic); site != "" {
 		r.set("site", site)

@@ -30,7 +30,7 @@ var punchSchema = table.Schema{
 		{Name: "note", FreeText: true, Fallback: words("Notes, Comment, Nota, Comentario, Notiz, Bemerkung, 备注")},
 	}, table.TimecardColumns, []table.Column{{Name: "id", When: onePerRow}}),
 	Person: personColumns,
-	Needs:  []table.Need{{"in out", "time"}, personColumns}, Check: table.CheckPairs,
+	Needs:  []table.Need{{"in out", "time"}, {"employee", "name", "first_name last_name", "user", "last_name", "first_name", "payroll_id"}}, Check: table.CheckPairs,
 }
 
 func onePerRow(has func(string) bool) bool { return has("time") && !has("out") }

@@ -3,6 +3,7 @@ package terminal
 import (
 	"cmp"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -196,11 +197,21 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 		name = t.people.ZoneAt(in.employee, in.site, in.clock.shown)
 	}
 	if name != "" {
-		if in.zone, err = zone.Load(name); err != nil {
-			return in, table.Fault(badValue, "zone", name, "must be a time zone such as Europe/Berlin; --map zone= leaves the column out")
+		if in.zone, err = zoneNamed(name); err != nil {
+			return in, table.Fault(badValue, "zone", name, "must be a time zone such as Europe/Berlin or an offset such as -5; --map zone= leaves the column out")
 		}
 	}
 	return in, nil
+}
+
+// zoneNamed also reads an offset from UTC, in decimal hours or with minutes.
+func zoneNamed(name string) (*time.Location, error) {
+	hours, _, ok := table.ParseAmount(strings.TrimPrefix(strings.TrimPrefix(name, "UTC"), "GMT"))
+	if !ok || math.Abs(hours) > 14 || math.Mod(hours*4, 1) != 0 {
+		return zone.Load(name)
+	}
+	seconds := int(hours * 3600)
+	return time.FixedZone(time.Unix(0, 0).In(time.FixedZone("", seconds)).Format("-07:00"), seconds), nil
 }
 
 // find looks an employee up in the roster. It tries the name before the payroll id, because the ids of another program

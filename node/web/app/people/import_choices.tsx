@@ -1,6 +1,7 @@
 // The controls that settle what a file leaves open.
 
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import type { Schemas } from "../lib/api";
 import { Field } from "../lib/form";
 import { Doubts } from "./import_doubts";
@@ -101,11 +102,13 @@ function Check({ text, on, set }: { text: string; on?: boolean; set(on: boolean)
 
 function Columns({ kind, choices, choose, result, faults = [], trial }: ControlProps): VNode | null {
   const file = result?.file;
+  const isOpen = useRef(false); // It stays open after the last missing column, because that may need another, as a first name does.
   const fault = faults.find(({ code }) => code === "missing_column" || code === "no_header");
   const asked = fault?.candidates;
+  isOpen.current ||= Boolean(asked);
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
   if (!headers) return null;
-  const all = file?.fields ?? fields[kind];
+  const all = (file ?? trial?.file)?.fields ?? fields[kind].concat(fields[kind].includes("employee") ? ["first_name", "last_name"] : []);
   const usual = fields[kind].filter((name) => all.includes(name));
   const further = all.toSorted((a, b) => a.replace(/\D+/, "").localeCompare(b.replace(/\D+/, ""))); // such as in2, after the others
   const missing = missingColumns(faults).flat();
@@ -120,7 +123,7 @@ function Columns({ kind, choices, choose, result, faults = [], trial }: ControlP
     choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
   };
   return (
-    <details class="import-more" open={Boolean(asked)}>
+    <details class="import-more" open={isOpen.current}>
       <summary class="button">{t("columns")}</summary>
       <div class="columns">
         {names

@@ -503,6 +503,13 @@ export const fault = texts({
     "عدة أعمدة تطابق «{field}». أيها الصحيح؟",
     "有多列可能是“{field}”，请选择。",
   ],
+  repeated_columns: [
+    "This table repeats its columns for each day or month, and can’t be imported. Export a list with a row for each.",
+    "Diese Tabelle wiederholt ihre Spalten für jeden Tag oder Monat und lässt sich nicht importieren. Exportieren Sie eine Liste mit je einer Zeile.",
+    "Esta tabla repite sus columnas para cada día o mes y no se puede importar. Exporta una lista con una fila para cada uno.",
+    "يكرر هذا الجدول أعمدته لكل يوم أو شهر، ولا يمكن استيراده. صدِّر قائمة فيها صف لكل منها.",
+    "此表为每天或每月重复同样的列，无法导入。请导出每项一行的列表。",
+  ],
   ambiguous_sheet: [
     "Which sheet do you want to import?",
     "Welches Tabellenblatt möchten Sie importieren?",

@@ -1,0 +1,62 @@
+package table
+
+import (
+	"cmp"
+	"strings"
+	"time"
+)
+
+// A row may have a date both in a column of its own and inside its times. The one inside counts, because the other may be the work date
+// of a night shift. That cannot explain a difference of several days, as when a program stores all times under one meaningless date.
+
+// datesOf returns both dates of a row, and how far they are apart. That is zero if the row lacks one.
+func datesOf(row *Row) (beside, inside string, apart time.Duration) {
+	field := func(columns ...string) (text string) {
+		for _, column := range columns {
+			text = cmp.Or(text, row.Field(column))
+		}
+		return text[:min(len(text), len(time.DateOnly))]
+	}
+	beside = field("in_date", "date")
+	inside = field("in", "time", "start_time")
+	if beside == inside || row.Has("from") || strings.Contains(inside, ":") { // Beside from, the date is that of a request.
+		return beside, inside, 0
+	}
+	a, errBeside := time.Parse(time.DateOnly, beside)
+	b, errInside := time.Parse(time.DateOnly, inside)
+	if errBeside != nil || errInside != nil {
+		return beside, inside, 0
+	}
+	return beside, inside, a.Sub(b).Abs()
+}
+
+const workDateSlack = 24 * time.Hour
+
+// findDistantDates looks at the first rows, because a meaningless date may by chance lie next to that of a few.
+func (r *Reader) findDistantDates() {
+	rows := r.plainRows()
+	for n := 0; n < judgedCells && !r.hasDistantDates; n++ {
+		rec, ok := rows.read()
+		if !ok {
+			return
+		}
+		_, _, apart := datesOf(new(r.row(rec)))
+		r.hasDistantDates = apart > workDateSlack
+	}
+}
+
+// settleDates returns the doubt about a row's two dates, if any, and applies its answer.
+func (r *Reader) settleDates(row *Row) []Finding {
+	beside, inside, apart := datesOf(row)
+	if apart == 0 || (apart <= workDateSlack && !r.hasDistantDates) {
+		return nil
+	}
+	doubt := Found(TwoDates, "the row has the date %s, but its time has the date %s", beside, inside)
+	doubt.Value = beside + " / " + inside
+	for i := range r.columns {
+		if r.columns[i].Type == Time && r.report.Answer(doubt) == "date" && IsDate(row.values[i]) {
+			row.values[i] = row.values[i][min(len(row.values[i]), len(time.DateOnly)+1):]
+		}
+	}
+	return []Finding{doubt}
+}
