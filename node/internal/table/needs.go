@@ -202,7 +202,7 @@ func (p *proposal) meet(ways [][]string) (missing []Missing) {
 		}
 	}
 	best := max(0, slices.IndexFunc(indexes, func(found []int) bool { return !slices.Contains(found, -1) }))
-	others := slices.Delete(slices.Clone(ways), best, best+1)
+	others := slices.DeleteFunc(slices.Clone(ways), func(way []string) bool { return slices.Contains(ways[best], way[0]) })
 	for i, index := range indexes[best] {
 		m := Missing{Column: ways[best][i]}
 		if len(others) > 0 {
@@ -226,13 +226,15 @@ func (p *proposal) likely(name string, except []int) int {
 	c := &p.schema.Columns[at]
 	suggests := HasWord(slices.Concat(c.Words, c.Fallback, []string{c.Name})...)
 	fits := p.testOf(c)
+	// The heading alone may do for a type of leave, but not for dates or for people, whose cells must be readable.
+	mustFit := c.Type.dated() || (p.opts.Roster != nil && (name == "employee" || name == "name"))
 	best := -1
 	for i, cell := range p.header.cells {
 		if p.chosen[i] || slices.Contains(except, i) || p.header.ignores(i) || addedLater(cell) {
 			continue
 		}
 		hasFitting := fits != nil && mostly(p.sample, i, fits)
-		if suggests(cell) && (hasFitting || (!c.Type.dated() && !mostly(p.sample, i, isMeasure))) {
+		if suggests(cell) && (hasFitting || (!mustFit && !mostly(p.sample, i, isMeasure))) {
 			return i
 		}
 		if hasFitting && best < 0 {

@@ -476,7 +476,7 @@ func TestAFaultListsAllMissingColumnsWithLikelyHeaders(t *testing.T) {
 		{timecards, "Kuka,Milloin,Created\nanna,<-3> 08:00,<-2> 09:00", "time=Milloin employee=Kuka"},
 		{timeOffFile, "Name,Sent,Request Start Date,Request End Date,Request Type\nAnna Berg,<-9>,<-3>,<-2>,AL", "from=Request Start Date to=Request End Date kind=Request Type"},
 		{timeOffFile, "Name,Type\nAnna Berg,sick", "from= to="},
-		{timecards, "L,F,Date,In,Out\nBerg,Anna,<-3>,08:00,16:00", "first_name=F last_name=L"},
+		{timecards, "L Name,F Name,Date,In,Out\nBerg,Anna,<-3>,08:00,16:00", "first_name=F Name last_name=L Name"},
 		{"shifts/import", "Kuka,Date,Vuoro\nAnna Berg,<3>,9-17", "name=Kuka shift=Vuoro"},
 	} {
 		type problem struct {

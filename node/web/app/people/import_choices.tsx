@@ -102,46 +102,52 @@ function Check({ text, on, set }: { text: string; on?: boolean; set(on: boolean)
 
 function Columns({ kind, choices, choose, result, faults = [], trial }: ControlProps): VNode | null {
   const file = result?.file;
-  const isOpen = useRef(false); // It stays open after the last missing column, because that may need another, as a first name does.
+  const wanted = useRef(new Set<string>()).current; // A column keeps its place once it is answered, so that it keeps the focus.
   const fault = faults.find(({ code }) => code === "missing_column" || code === "no_header");
   const asked = fault?.candidates;
-  isOpen.current ||= Boolean(asked);
   const headers = file ? [...file.columns.map((match) => match.header), ...(file.ignored ?? [])] : asked;
   if (!headers) return null;
   const all = (file ?? trial?.file)?.fields ?? fields[kind].concat(fields[kind].includes("employee") ? ["first_name", "last_name"] : []);
   const usual = fields[kind].filter((name) => all.includes(name));
   const further = all.toSorted((a, b) => a.replace(/\D+/, "").localeCompare(b.replace(/\D+/, ""))); // such as in2, after the others
   const missing = missingColumns(faults).flat();
-  const names = [...new Set([...usual, ...further, ...Object.keys(choices.map), ...missing])];
+  for (const name of missing) wanted.add(name);
+  const others = [...new Set([...usual, ...further, ...Object.keys(choices.map)])].filter((name) => !wanted.has(name));
   const current = (name: string): string | undefined =>
     choices.map[name] ?? fault?.matched?.[name] ?? (file && (file.columns.find((match) => match.column === name)?.header ?? ""));
   const pick = (name: string, header: string): void => {
-    const others = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
+    const kept = Object.entries(choices.map).filter(([, taken]) => !taken || taken !== header); // a header serves one field
     const ignore = choices.ignore?.filter((other) => other !== header) ?? [];
     const wasAssumed = trial?.file?.columns.some((match) => match.column === name && match.header === header);
     const means = choices.means?.filter((answer) => wasAssumed || !answer.startsWith(`${header}:`));
-    choose({ ignore, means, map: { ...Object.fromEntries(others), [name]: header } });
+    choose({ ignore, means, map: { ...Object.fromEntries(kept), [name]: header } });
   };
+  const selects = (names: string[]): VNode => (
+    <div class="columns">
+      {names
+        .filter((name) => name !== "employee" || !choices.ids_from_names)
+        .map((name) => (
+          <Select
+            key={name}
+            label={label(name, file)}
+            value={current(name)}
+            empty={missing.includes(name) ? undefined : t("automatic")}
+            missing={missing.includes(name)}
+            options={[...headers, ""]}
+            name={(header) => heading(header) || t("unused")}
+            pick={(header) => pick(name, header)}
+          />
+        ))}
+    </div>
+  );
   return (
-    <details class="import-more" open={isOpen.current}>
-      <summary class="button">{t("columns")}</summary>
-      <div class="columns">
-        {names
-          .filter((name) => name !== "employee" || !choices.ids_from_names)
-          .map((name) => (
-            <Select
-              key={name}
-              label={label(name, file)}
-              value={current(name)}
-              empty={missing.includes(name) ? undefined : t("automatic")}
-              missing={missing.includes(name)}
-              options={[...headers, ""]}
-              name={(header) => heading(header) || t("unused")}
-              pick={(header) => pick(name, header)}
-            />
-          ))}
-      </div>
-    </details>
+    <>
+      {wanted.size > 0 && selects([...wanted])}
+      <details class="import-more">
+        <summary class="button">{t("columns")}</summary>
+        {selects(others)}
+      </details>
+    </>
   );
 }
 
