@@ -34,6 +34,7 @@ func (f *File) Settle(ctx context.Context, source Source, found func(undo.Compar
 		*f.Findings = table.Findings{} // An undo takes back what was recorded, however doubtful that was.
 		return f.Compare(ctx, source, found)
 	}
+	f.noteUnheld()
 	long := f.checkRows()
 	if source == nil && f.IsTimecard() {
 		f.doubtUncompared()
@@ -54,7 +55,7 @@ func (f *File) Settle(ctx context.Context, source Source, found func(undo.Compar
 	if err != nil {
 		return plan, err
 	}
-	return plan, cmp.Or(plan.checkSize(), f.Punches.Err())
+	return plan, errors.Join(plan.checkSize(), f.Punches.Err())
 }
 
 // checkSize refuses an import that could not be recorded for one of its people, because its undo would then miss her.

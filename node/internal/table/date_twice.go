@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"strings"
 	"time"
 )
@@ -13,7 +12,9 @@ import (
 func datesOf(row *Row) (beside, inside string, apart time.Duration) {
 	field := func(columns ...string) (text string) {
 		for _, column := range columns {
-			text = cmp.Or(text, row.Field(column))
+			if text == "" {
+				text = row.Field(column)
+			}
 		}
 		return text[:min(len(text), len(time.DateOnly))]
 	}

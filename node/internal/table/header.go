@@ -62,7 +62,7 @@ func (h *header) withoutEmptyIDs(mapped map[string]string) map[string]string {
 	all := maps.Clone(mapped)
 	sample := slices.DeleteFunc(h.sample(), func(fields []string) bool { return len(fields) < 2 })
 	for _, m := range h.matches {
-		isFilled := func(fields []string) bool { return plainCell(fields, m.Position-1) != "" }
+		isFilled := func(fields []string) bool { return plainCell(fields, m.Position-1) != "" && !isSum(fields) }
 		if m.By != "map" && slices.Contains(list("employee, user, payroll_id"), m.Column) && len(sample) > 0 && !slices.ContainsFunc(sample, isFilled) {
 			all[m.Column] = ""
 		}

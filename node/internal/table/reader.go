@@ -355,6 +355,12 @@ func (r *Reader) Rewind() { r.cursor = r.plainRows() }
 // Has reports whether the file has a column.
 func (r *Reader) Has(column string) bool { return r.header.has(column) }
 
+// Leaves reports whether the options leave a column out.
+func (r *Reader) Leaves(column string) bool {
+	header, mapped := r.opts.Map[column]
+	return mapped && header == ""
+}
+
 // Header returns the header of one of the schema's columns, or "".
 func (r *Reader) Header(column string) string {
 	if i, has := r.index[column]; has {

@@ -120,7 +120,7 @@ func (r *Reader) Sort(ctx context.Context, lacks Lacks, sorters ...Sorter) error
 	var active []*Sorter
 	for _, s := range sorters {
 		r.sorting.usual[s.Topic] = s.Usual
-		if header, mapped := r.opts.Map[s.Column]; !mapped || header != "" {
+		if !r.Leaves(s.Column) {
 			s.indexWords()
 			active = append(active, &s)
 		}

@@ -161,6 +161,7 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 		},
 		"a night's work date":     {{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00", "", "", "2.00"}},
 		"an empty column of ids":  {{"First Name,Last Name,Employee Number,Date,In,Out\nAnna,Berg,,<-3>,08:00a,04:00p", "", "", "8.00"}},
+		"a total in that column":  {{"Employee Number,First Name,Last Name,Date,In,Out\n,Anna,Berg,<-3>,08:00,16:00\nTotal,,,,,", "", "", "8.00"}},
 		"400 days":                {{card + "\nanna,<-400>,08:00,16:00", "", "too_old[2]", "0.00"}},
 		"a tick for a paid break": {{card + ",Break,Break Paid\nanna,<-3>,08:00,16:00,30,Yes", "", "", "8.00"}},
 		"a shorter total, and next month's": {
@@ -262,6 +263,7 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"employee,kind,Start date,Days\nanna,leave,<-6>,3\nanna,leave,<-2>,1", "", "no_last_day[2]", "8.00"},
 			{"", "answer=no_last_day=calendar", "", "32.00"},
 		},
+		"a start without an end": {{"employee,kind,date,Start Time\nanna,leave,<-2>,06:00", "", "unused_column[2]", "0.00"}},
 		"no type": {
 			{"employee,date\nanna,<-3>", "", "no_kind[2]", "0.00"},
 			{"", "answer=no_kind=leave", "", "8.00"},
@@ -372,6 +374,7 @@ func TestARateIsStoredAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"Name,Position,Hourly Rate\nAnna Berg,Server,15.00", "", "", "15.00"},
 			{"Name,Hourly Rate,Effective Date\nAnna Berg,17.00,<-9>", "", "", "15.00, <-9> 17.00"},
 		},
+		"job titles": {{"Name,Job Title,Hourly Rate\nAnna Berg,Server,15.00\nAnna Berg,,14.00", "", "", "14.00, server 15.00"}},
 		"a rise beside the job's rate": {
 			{"Name,Position,Hourly Rate\nAnna Berg,Server,15.00\nAnna Berg,,14.00", "", "", "14.00, server 15.00"},
 			{"Name,Hourly Rate,Effective Date\nAnna Berg,17.00,<-9>", "", "job_rate[2]", "14.00, server 15.00"},
@@ -515,6 +518,7 @@ func TestAFileThatCannotBeReadNamesTheTrueCause(t *testing.T) {
 	s := doubtShop(t)
 	for file, want := range map[string]string{
 		"EmployeeID,VisibleID,Date,In,Out\n1,00123,<-3>,08:00,16:00":                                     "ambiguous_column[VisibleID EmployeeID]",
+		"UserId,Time\nanna,<-3> 08:00":                                                                   "ambiguous_column[UserId]",
 		"Nome" + strings.Repeat(",Entrada,Saída", 7) + "\nAnna Berg" + strings.Repeat(",08:00,16:00", 7): "repeated_columns[]",
 	} {
 		type problem struct {
@@ -527,5 +531,23 @@ func TestAFileThatCannotBeReadNamesTheTrueCause(t *testing.T) {
 		if got := fmt.Sprint(fault.Code, fault.Candidates); got != want {
 			t.Errorf("%q gives %s, want %s", file, got, want)
 		}
+	}
+}
+
+func TestALogSaysWhichUserNumbersWaitForABadge(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	s.given("badges badge,employee @@T1@7,anna")
+	type reading struct {
+		Punches []object
+		Causes  []struct {
+			Code  string
+			Lines []int
+		}
+	}
+	file := s.expand("User ID,Time\n7,<-3> 08:00\n8,<-3> 08:00\n8,<-3> 16:00", "")
+	got := Call[reading](s, s.Token, "POST /v1/punch-files?source=T1&zone=UTC", []byte(file), 200)
+	if fmt.Sprint(len(got.Punches), got.Causes) != "3 [{no_badge [3]}]" {
+		t.Errorf("the log has %d punches and the notes %v, want all three and a note about user 8", len(got.Punches), got.Causes)
 	}
 }

@@ -17,7 +17,7 @@ var (
 	endColumn     = column("end_time", table.Time, "end, finish, finish time, shift end, shift end time, scheduled end, time out, ende, endzeit, fin, hora de fin, 下班时间, 结束时间", "out, to, until, bis, salida, hasta, 下班")
 	endDateColumn = column("end_date", table.Date, "shift end date, enddatum, fecha de fin, 结束日期", "")
 	shiftColumn   = column("shift", table.Text, "times, time, shift time, shift times, arbeitszeit, horario, 班次时间", "shift code, schicht, dienst, turno, 班次")
-	breakColumn   = column("break_length", table.Text, "unpaid break, meal break, unpaid break (min), unpaid break minutes",
+	breakColumn   = column("break_length", table.Text, "unpaid break, unpaid breaks, meal break, unpaid break (min), unpaid break minutes",
 		"break, breaks, break duration, break minutes, break (min), break (mins), break hours, lunch, pause, pause (min), descanso, 休息时长, 休息(分钟)")
 	jobColumn  = column("job", table.Text, "role, position, tätigkeit, funktion, puesto, 岗位", "")
 	siteColumn = column("site", table.Text, "location, store, branch, venue, standort, filiale, centro, tienda, 门店, 工作地点", "")

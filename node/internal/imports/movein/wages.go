@@ -29,6 +29,7 @@ const (
 	payTypeTopic    = "wage_type"
 	frequencyTopic  = "wage_frequency"
 	rateStatusTopic = "wage_status"
+	rateJobTopic    = "wage_job"
 )
 
 // amountColumns are the columns of money, with the time for which each one pays if its header says so.
@@ -127,7 +128,12 @@ func (in *Import) Wages(ctx context.Context, file io.Reader) (_ rosterfile.Resul
 	lacks := table.Lacks{
 		Labels: words("per"), Dates: words("from, to"), Amounts: words("hourly, annual_salary, monthly_salary, weekly_salary"), Harmless: aboutPerson,
 	}
-	if err := r.Sort(ctx, lacks, wageSorters()...); err != nil {
+	sorters := wageSorters()
+	if len(w.jobs) > 0 && !r.Has("job") {
+		sorters = append(sorters, table.Sorter{Topic: rateJobTopic, What: "for which job a rate is", Single: true, Titles: words("job title, job name"),
+			Meanings: jobsOf(&attendance.Workplace{Jobs: w.jobs}), Except: words("code, id")})
+	}
+	if err := r.Sort(ctx, lacks, sorters...); err != nil {
 		return rosterfile.Result{}, err
 	}
 	key := func(e *change.RateEdit) string { return fmt.Sprintln(e.Employee, e.Job, e.From) }
@@ -217,7 +223,8 @@ func (w *wageImport) read(row *table.Row) (e change.RateEdit, err error) {
 	if unknown != nil {
 		return e, unknown
 	}
-	if text := row.Field("job"); !isBlank(text) && e.Salary == nil {
+	text := row.Field("job") + row.Means(rateJobTopic)
+	if !isBlank(text) && e.Salary == nil {
 		i := slices.IndexFunc(w.jobs, func(j attendance.Job) bool { return j.ID == text || table.Fold(j.Name) == table.Fold(text) })
 		if i < 0 {
 			return e, fault(badValue, "job", text, "is not among the company's jobs; leave the cell empty for the person's own rate, or leave the column out")

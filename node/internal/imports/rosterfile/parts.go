@@ -20,8 +20,10 @@ func edgeColumn(name, usual string) table.Column {
 		Values: halfDayColumn.Values, Repeats: true, When: without("part")}
 }
 
+// timeColumn describes start_time or end_time. A start alone gives no length, so it is asked about like any unknown column of times.
 func timeColumn(name, usual string) table.Column {
-	return table.Column{Name: name, Words: words(usual), Type: table.Time, Values: partColumn.Values, When: without("part")}
+	when := func(has func(string) bool) bool { return !has("part") && (name == "end_time" || has("end_time")) }
+	return table.Column{Name: name, Words: words(usual), Type: table.Time, Values: partColumn.Values, When: when}
 }
 
 // splitMoments moves the time or the half of the day from the cells from and to into the columns for them. timed says that their

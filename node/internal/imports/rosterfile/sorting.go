@@ -172,7 +172,8 @@ func sharersIn(r *table.Reader) map[string][]string {
 	sharers := make(map[string][]string)
 	for line := range r.Rows {
 		email := strings.ToLower(line.Field("email"))
-		id := cmp.Or(line.Field("employee"), fullName(row{cells: line}))
+		name := fullName(row{cells: line})
+		id := cmp.Or(line.Field("employee"), name)
 		if known := sharers[email]; email != "" && len(known) < 2 && !slices.Contains(known, id) {
 			sharers[email] = append(known, id)
 		}

@@ -92,13 +92,28 @@ func newTableReader(ctx context.Context, file *io.SectionReader, cfg Config, opt
 	}
 	t, err := openTable(ctx, file, cfg.Zone == nil, opts)
 	if err == nil && t.Has("user") && !t.userIsName {
-		err = unnamed
+		err = t.checkUsers(unnamed)
 	}
 	if err != nil {
 		return nil, err
 	}
 	t.isLog = !t.Has("out") && (t.Has("user") || cfg.Source != table.TimecardSource)
 	return &Reader{Totals: t.totals, cfg: cfg, table: t, seen: make(map[punch.ID]int32)}, nil
+}
+
+// checkUsers returns why a table of user numbers cannot be read, which is nothing if its terminal is named. Apps have such headings
+// too, so if the numbers are the roster's ids, the question is first whether they come from a terminal at all.
+func (t *punchTable) checkUsers(unnamed error) error {
+	user := t.match("user")
+	if unnamed == nil || t.people == nil || user.By == "map" || t.Leaves("employee") {
+		return unnamed
+	}
+	first, err := t.Next()
+	if err != nil || !t.people.Index().Has(first.Field("user")) {
+		return unnamed
+	}
+	return &table.Error{Code: table.AmbiguousColumn, Line: t.Report().HeaderLine, Column: "employee", Candidates: []string{user.Header}, Message: fmt.Sprintf(
+		"the column %q has ids of the roster; add --map 'employee=%[1]s', or give --source and --zone if they are a terminal's user numbers", user.Header)}
 }
 
 // needsTerminal returns an error if cfg lacks the source or the zone, both of which a file with a terminal's user numbers

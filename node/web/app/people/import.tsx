@@ -96,7 +96,7 @@ export function Question({ faults, choices }: { faults: Fault[]; choices: Choice
       {lines.map((line) => (
         <div key={line}>{line}</div>
       ))}
-      {!isExact && <Detail text={cause.message} />}
+      {(!isExact || (cause.code === "needs_date" && choices.date)) && <Detail text={cause.message} />}
     </div>
   );
 }

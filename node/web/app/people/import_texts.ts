@@ -219,6 +219,13 @@ export const t = texts({
     "يطابق مجموع الصف أوقاته، لكن اليوم يُدفع {value} وفق قواعدك للاستراحات والتقريب والاعتماد.",
     "该行的合计与其时间一致，但按您的休息、取整和审批规则，当天计薪 {value}。",
   ],
+  note_no_badge: [
+    "Nobody has the badge {value}. Its punches are saved, but count for no one until you import it under People.",
+    "Niemand hat den Ausweis {value}. Seine Buchungen werden gespeichert, zählen aber erst, wenn Sie ihn unter Personen importieren.",
+    "Nadie tiene la tarjeta {value}. Sus fichajes se guardan, pero no cuentan para nadie hasta que la importes en Personas.",
+    "لا أحد يحمل البطاقة {value}. تُحفظ تسجيلاتها، لكنها لا تُحتسب لأحد حتى تستوردها في صفحة الأشخاص.",
+    "没有人持有工卡 {value}。其打卡会被保存，但在“人员”中导入该工卡之前不计给任何人。",
+  ],
   note_shared_email: [
     "Several people have the address {value}, so it is left out.",
     "Mehrere Personen haben die Adresse {value}, deshalb wird sie ausgelassen.",
