@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -124,9 +125,13 @@ func (l *factLoader) queueHeld(n *change.Needs) {
 
 // queueHeldUnder adds to a plan the removal of the rows that are held under a badge, on the dates on which it was one person's.
 func (db *DB) queueHeldUnder(v *companyView, badge *punchedAs, plan *change.Plan) {
+	// A badge changes hands at a local midnight, so half a day further in lies on one of this holder's dates, whatever the zone.
+	const halfDay = 12 * time.Hour
+	from := attendance.DateOf(badge.Since.UTC().Add(halfDay))
+	to := attendance.DateOf(badge.Until.UTC().Add(-halfDay))
 	db.queueHeld(v, heldBetween(attendance.MinDate, attendance.MaxDate), func(key held.Key, document held.Document, _ string) {
 		left := held.Documents{key: document}
-		if key.Employee != badge.id || left.Remove(key, attendance.DateOf(badge.Since), attendance.DateOf(badge.Until)) == 0 {
+		if key.Employee != badge.id || left.Remove(key, from, to) == 0 {
 			return
 		}
 		delta := change.Delta[held.Key, held.Document]{Key: key}

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -51,8 +52,15 @@ func (c *boundColumn) cell(r record) (text string, isDate bool) {
 		// Both ="…" and a leading apostrophe only tell a spreadsheet to leave the text alone, so they are removed.
 		text = strings.TrimPrefix(unwrap(text), "'")
 	}
+	if c.Punched && strings.TrimRight(text, "apmAPM") != text {
+		if p := shortClock.FindStringSubmatch(text); p != nil {
+			text = p[1] + ":" + cmp.Or(p[2], "00") + p[3] + "m"
+		}
+	}
 	return text, isDate
 }
+
+var shortClock = regexp.MustCompile(`(?i)^((?:.* )?\d\d?)(?:[.:](\d\d))?( ?[ap])m?$`)
 
 // read checks and normalises the column's cell.
 func (c *boundColumn) read(r record, dates *dateEvidence) (string, *Error) {

@@ -1,7 +1,6 @@
 package table
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -12,11 +11,10 @@ import (
 var orders = [...]DateOrder{DMY, MDY, YMD}
 
 var (
-	clockForm     = regexp.MustCompile(`(?i)^(\d\d?):(\d\d)(?::(\d\d)([.,]\d{1,9})?)? ?(?:([ap])(?:\.? ?m\.?)?|uhr|h)?$`)
-	colonlessForm = regexp.MustCompile(`(?i)^((?:.* )?\d\d?)(?:\.(\d\d))?( ?[ap]m)$`)
-	numericForm   = regexp.MustCompile(`^(\d{4}|\d\d?)([-./]) ?(\d\d?)([-./]) ?(\d{4}|\d\d?)\.?$`)
-	compactForm   = regexp.MustCompile(`^((?:19|20|99)\d\d)(\d\d)(\d\d)$`)
-	wordsForm     = regexp.MustCompile(`\d+|[\pL\pM]+`)
+	clockForm   = regexp.MustCompile(`(?i)^(\d\d?):(\d\d)(?::(\d\d)([.,]\d{1,9})?)? ?(?:([ap])\.? ?m\.?|uhr|h)?$`)
+	numericForm = regexp.MustCompile(`^(\d{4}|\d\d?)([-./]) ?(\d\d?)([-./]) ?(\d{4}|\d\d?)\.?$`)
+	compactForm = regexp.MustCompile(`^((?:19|20|99)\d\d)(\d\d)(\d\d)$`)
+	wordsForm   = regexp.MustCompile(`\d+|[\pL\pM]+`)
 )
 
 var months = numbered("january jan januar janner enero ene", "february feb februar febrero", "march mar marz maerz mrz marzo",
@@ -53,9 +51,6 @@ type moment struct {
 
 func parseMoment(text string) (m moment, ok bool) {
 	text = strings.Join(strings.Fields(plainMoment(text)), " ")
-	if strings.HasSuffix(text, "m") || strings.HasSuffix(text, "M") {
-		text = withColon(text)
-	}
 	if colon := strings.IndexByte(text, ':'); colon >= 0 {
 		start := strings.LastIndexAny(text[:colon], " T") + 1
 		if m.clock = parseClock(text[start:]); m.clock == "" || start == 0 {
@@ -78,15 +73,6 @@ func parseMoment(text string) (m moment, ok bool) {
 		m.readings = [...]string{isoDate(p[5], p[3], p[1]), isoDate(p[5], p[1], p[3]), isoDate(p[1], p[3], p[5])}
 	}
 	return m, m.date != "" || m.separator != 0
-}
-
-// withColon rewrites "8 am" and "8.30pm", which can only be times of day.
-func withColon(text string) string {
-	p := colonlessForm.FindStringSubmatch(text)
-	if p == nil {
-		return text
-	}
-	return p[1] + ":" + cmp.Or(p[2], "00") + p[3]
 }
 
 func parseClock(text string) string {

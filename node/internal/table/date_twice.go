@@ -33,17 +33,19 @@ func datesOf(row *Row) (beside, inside string, apart time.Duration) {
 
 const workDateSlack = 24 * time.Hour
 
-// findDistantDates looks at the first rows, because a meaningless date may by chance lie next to that of a few.
+// findDistantDates notes whether the dates lie far apart in at least half of the first rows. The few that lie side by side then do so
+// by chance.
 func (r *Reader) findDistantDates() {
 	rows := r.plainRows()
-	for n := 0; n < judgedCells && !r.hasDistantDates; n++ {
-		rec, ok := rows.read()
-		if !ok {
-			return
+	all := 0
+	distant := 0
+	for rec, ok := rows.read(); ok && all < judgedCells; rec, ok = rows.read() {
+		all++
+		if _, _, apart := datesOf(new(r.row(rec))); apart > workDateSlack {
+			distant++
 		}
-		_, _, apart := datesOf(new(r.row(rec)))
-		r.hasDistantDates = apart > workDateSlack
 	}
+	r.hasDistantDates = distant > 0 && 2*distant >= all
 }
 
 // settleDates returns the doubt about a row's two dates, if any, and applies its answer.

@@ -79,11 +79,11 @@ func (h *header) advice() string {
 }
 
 func (h *header) lacks(ways ...[]string) *Error {
-	text := "the column " + ways[0][0] + " is missing"
+	parts := []string{"the column " + ways[0][0] + " is missing"}
 	for _, other := range ways[1:] {
-		text += ", or " + strings.Join(other, " and ")
+		parts = append(parts, strings.Join(other, " and "))
 	}
-	return errorf(MissingColumn, "%s%s", text, h.advice()).choose(ways[0][0], h.cells)
+	return errorf(MissingColumn, "%s%s", strings.Join(parts, ", or "), h.advice()).choose(ways[0][0], h.cells)
 }
 
 // proposal finds headers for the columns that a file lacks.
@@ -98,7 +98,7 @@ type proposal struct {
 // checkColumns returns the fault of the header, if any. If columns are missing, the fault lists all of them.
 func (r *Reader) checkColumns(schema Schema) error {
 	h := r.header
-	if repeated := h.mostRepeated(); h.err != nil && repeated != "" {
+	if repeated := h.mostRepeated(schema); h.err != nil && repeated != "" {
 		return errorf(RepeatedColumns, "the heading %q comes more than %d times, as in a table with columns for each day or month, "+
 			"which cannot be imported; export a list with a row for each", repeated, maxPairs).at(h.line)
 	}
@@ -129,12 +129,13 @@ func (r *Reader) checkColumns(schema Schema) error {
 	return h.err
 }
 
-// mostRepeated returns a heading that comes more often than any import could use it, or "".
-func (h *header) mostRepeated() string {
+// mostRepeated returns the heading of one of the schema's columns if it comes more often than any import could use it, or "".
+func (h *header) mostRepeated(schema Schema) string {
 	counts := make(map[string]int)
 	for i, word := range h.folded {
 		counts[word]++
-		if word != "" && counts[word] > maxPairs {
+		isColumn := func(c Column) bool { return h.oneOf(slices.Concat(c.Words, c.Fallback, []string{c.Name})...)(i) }
+		if counts[word] == maxPairs+1 && slices.ContainsFunc(schema.Columns, isColumn) {
 			return h.cells[i]
 		}
 	}

@@ -199,7 +199,7 @@ func (r *Reader) findShape(ctx context.Context, schema Schema) error {
 		named := anyFilled(rec.fields, found.person)
 		dated := anyFilled(rec.fields, found.dated)
 		switch {
-		case !named, namesBelow > 1, unnamed == 0 && namesAbove > 1, isSum(rec.fields): // Further names would decide nothing.
+		case !named, namesBelow > 0, isSum(rec.fields):
 		case unnamed == 0:
 			namesAbove++
 		default:

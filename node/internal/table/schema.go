@@ -53,6 +53,9 @@ type Column struct {
 	Type     Type
 	FreeText bool                // a note, in which a formula error such as #N/A is harmless
 	Values   map[string][]string // canonical values and their synonyms; other values pass unchanged
+	// Punched says that times may be shortened, as in 8am or 7:54p. Other columns keep such a cell as it is, because in a rota its mark
+	// also settles an unmarked time beside it.
+	Punched bool
 	// Several says that a cell may list the times of several punches, each of which then gets a row.
 	Several bool
 	// MappedOnly says that no header stands for the column, so that only Options.Map chooses it.

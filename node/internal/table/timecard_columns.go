@@ -42,7 +42,7 @@ func numberedHeaders(name string, n int) string {
 // headers.
 func series(name string, when func(has func(string) bool) bool, usual, vague string) (columns []Column) {
 	for n := 1; n <= maxPairs; n++ {
-		c := Column{Name: numberedHeaders(name, n), Type: Time, Words: list(usual), Repeats: n < maxPairs, When: when}
+		c := Column{Name: numberedHeaders(name, n), Type: Time, Punched: true, Words: list(usual), Repeats: n < maxPairs, When: when}
 		for _, word := range list(usual + ", " + vague) {
 			c.Words = append(c.Words, fmt.Sprint(word, n), strings.Replace(word+" ", " ", fmt.Sprint(n), 1))
 		}

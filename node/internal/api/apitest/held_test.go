@@ -185,8 +185,9 @@ func TestHeldRowsAreExportedErasedAndExpire(t *testing.T) {
 		t.Errorf("the company's export has %d held rows, want %d", strings.Count(all, "unknown_column"), len(rows))
 	}
 
-	s.given("badges badge,employee 008,max")
-	Call[object](s, s.Token, postHeld, object{"hold": []held.Row{s.heldRow(held.Punches, "008", -3)}}, 204)
+	s.given("badges badge,employee,from,to 008,max,<-9>,<-3> 008,ana,<-2>,")
+	ofNextHolder := s.heldRow(held.Punches, "008", -2)
+	Call[object](s, s.Token, postHeld, object{"hold": []held.Row{s.heldRow(held.Punches, "008", -3), ofNextHolder}}, 204)
 	s.given("employees employee,active_to max,<-2>")
 	_, err := db.EraseEmployee(t.Context(), heldBy, s.Company, "max", "asked for it", false)
 	s.must(err)
@@ -194,8 +195,8 @@ func TestHeldRowsAreExportedErasedAndExpire(t *testing.T) {
 	_, err = db.ApplyRetention(t.Context(), heldBy, s.Company, attendance.DateOf(s.Now), false)
 	s.must(err)
 	left, err := db.HeldRows(t.Context(), s.Company)
-	if err != nil || len(left) != 1 || !left[0].Same(rows[1]) {
-		t.Errorf("after an erasure and a retention the rows are %v and %v, want only %v", left, err, rows[1])
+	if err != nil || len(left) != 2 || !left[0].Same(ofNextHolder) || !left[1].Same(rows[1]) {
+		t.Errorf("after an erasure and a retention the rows are %v and %v, want only %v and %v", left, err, ofNextHolder, rows[1])
 	}
 }
 

@@ -159,6 +159,9 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 			{card + "\nanna,<-3>,<-40> 08:00,<-40> 16:00\nanna,<-41>,<-40> 18:00,<-40> 19:00", "", "two_dates[2 3]", "0.00"},
 			{card + "\nanna,<-3>,<-40> 08:00,<-40> 16:00\nanna,<-2>,<-40> 22:00,<-39> 01:00", "answer=two_dates=date", "", "11.00"},
 		},
+		"a night beside a mistyped date": {
+			{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00\nanna,<-2>,<-2> 08:00,<-2> 09:00\nanna,<-1>,<-40> 08:00,<-40> 09:00", "", "two_dates[4]", "3.00"},
+		},
 		"a night's work date":     {{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00", "", "", "2.00"}},
 		"an empty column of ids":  {{"First Name,Last Name,Employee Number,Date,In,Out\nAnna,Berg,,<-3>,08:00a,04:00p", "", "", "8.00"}},
 		"a total in that column":  {{"Employee Number,First Name,Last Name,Date,In,Out\n,Anna,Berg,<-3>,08:00,16:00\nTotal,,,,,", "", "", "8.00"}},
@@ -264,6 +267,10 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 			{"", "answer=no_last_day=calendar", "", "32.00"},
 		},
 		"a start without an end": {{"employee,kind,date,Start Time\nanna,leave,<-2>,06:00", "", "unused_column[2]", "0.00"}},
+		"a first day, and no number of days": {
+			{"employee,kind,from,Duration,Part\nanna,leave,<-6>,8 hours,full\nanna,leave,<-5>,NaN,full", "answer=no_last_day=calendar",
+				strings.TrimSpace(strings.Repeat("is empty, which could mean one day or no end yet; enter the last day ", 2)), "0.00"},
+		},
 		"no type": {
 			{"employee,date\nanna,<-3>", "", "no_kind[2]", "0.00"},
 			{"", "answer=no_kind=leave", "", "8.00"},

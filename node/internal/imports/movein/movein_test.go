@@ -174,6 +174,13 @@ func TestAGridMayBeginOnAnyDayOfTheMonth(t *testing.T) {
 	}
 }
 
+func TestAMarkOnOneTimeSettlesTheOther(t *testing.T) {
+	examples{
+		"the start": {"Name,Date,Start,End\nanna,2027-01-04,6pm,11", "", "anna 04 18:00–23:00"},
+		"the end":   {"Name,Date,Start,End\nanna,2027-01-04,4,10:00p", "", "anna 04 16:00–22:00"},
+	}.check(t, (*Import).Shifts)
+}
+
 func TestTimes(t *testing.T) {
 	for cell, want := range map[string]string{
 		"9am-5pm": "09:00–17:00", "9a - 5:30p": "09:00–17:30", "9-5pm": "09:00–17:00", "5-11 p.m.": "17:00–23:00", "10pm to 6": "22:00–06:00",

@@ -22,12 +22,16 @@ import (
 // batchDates is the most dates that a batch spans, because the store loads all of them for each of its people.
 const batchDates = 62
 
+// maxLabels is how many different words after times get a question of their own. All further ones share one.
+const maxLabels = 50
+
 type shiftImport struct {
 	*Import
 	times       timesReader
 	breakHeader string
 	withdrawals table.Withdrawals
 	hours       lineHours
+	labels      map[string]bool
 	dates       map[change.DayKey]*plannedDate
 	// hasWork is set by a working shift or a day off. A file without either lists only who is on call, and adds to the rota.
 	hasWork bool
@@ -61,7 +65,7 @@ func (in *Import) Shifts(ctx context.Context, file io.Reader) (rosterfile.Result
 		return rosterfile.Result{}, err
 	}
 
-	s := &shiftImport{Import: in, breakHeader: r.Header("break_length"), dates: make(map[change.DayKey]*plannedDate)}
+	s := &shiftImport{Import: in, breakHeader: r.Header("break_length"), dates: make(map[change.DayKey]*plannedDate), labels: make(map[string]bool)}
 	s.withdrawals = r.Withdrawals()
 	s.hours.lengths = r.Lengths()
 	s.times.workplace = versions[len(versions)-1].Workplace
@@ -220,7 +224,10 @@ func (s *shiftImport) shiftsOf(row *table.Row, day *plannedDate, text, meaning s
 		return nil, fault(badTimes, "shift", text, fmt.Sprintf("on %s %v", date, err))
 	}
 	for _, label := range s.times.unknown {
-		row.Doubts = append(row.Doubts, table.Finding{Line: row.Number, Code: table.ShiftWords, Value: label, IsApart: true,
+		if len(s.labels) < maxLabels {
+			s.labels[label] = true
+		}
+		row.Doubts = append(row.Doubts, table.Finding{Line: row.Number, Code: table.ShiftWords, Value: label, IsApart: s.labels[label],
 			Message: fmt.Sprintf("the words %.64q after the times do not name one of the company's jobs or sites", label)})
 	}
 	site := row.Means("site")

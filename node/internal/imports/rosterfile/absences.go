@@ -24,8 +24,8 @@ func completeAbsence(r *row, answers *table.Findings) {
 		r.set("kind", cmp.Or(ask(table.NoKind, "no column says which type of time off the rows are"), "leave"))
 	}
 	last, err := attendance.ParseDate(r.Field("from"))
-	days, stated := amount(r.Field("days"))
-	if r.Has("to") || r.Has("date") || err != nil || !stated || days <= 0 || days > maxAbsenceDays {
+	days, unit, stated := table.ParseAmount(r.Field("days"))
+	if r.Has("to") || r.Has("date") || err != nil || !stated || unit == "hours" || days <= 0 || days > maxAbsenceDays {
 		return
 	}
 	onlyWeekdays := days > 1 && ask(table.NoLastDay, "the row has a number of days instead of a last day") == "weekdays"

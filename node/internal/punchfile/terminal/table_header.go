@@ -24,7 +24,7 @@ var punchSchema = table.Schema{
 		{Name: "employee", Type: table.ID, Words: employeeHeaders},
 		{Name: "user", Type: table.ID, Words: userHeaders},
 		{Name: "date", Type: table.Date, Wanted: true, Words: words("Punch Date, Fecha, Datum, 日期, 打卡日期"), Fallback: words("考勤日期")},
-		{Name: "time", Type: table.Time, Several: true, Words: timeHeaders, Fallback: words("时间, 考勤时间")},
+		{Name: "time", Type: table.Time, Punched: true, Several: true, Words: timeHeaders, Fallback: words("时间, 考勤时间")},
 		{Name: "kind", When: onePerRow, Words: kindHeaders, Fallback: words("Status, Type, Event, Action, Estado, Tipo, Evento, Art, Typ, Buchung, 类型")},
 		{Name: "verify", Words: words("Mode")},
 		{Name: "note", FreeText: true, Fallback: words("Notes, Comment, Nota, Comentario, Notiz, Bemerkung, 备注")},

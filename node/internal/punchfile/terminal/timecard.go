@@ -197,17 +197,18 @@ func (t *punchTable) locate(row *table.Row, in record) (_ record, err error) {
 		name = t.people.ZoneAt(in.employee, in.site, in.clock.shown)
 	}
 	if name != "" {
-		if in.zone, err = zoneNamed(name); err != nil {
+		if in.zone, err = t.zoneNamed(name); err != nil {
 			return in, table.Fault(badValue, "zone", name, "must be a time zone such as Europe/Berlin or an offset such as -5; --map zone= leaves the column out")
 		}
 	}
 	return in, nil
 }
 
-// zoneNamed also reads an offset from UTC, in decimal hours or with minutes.
-func zoneNamed(name string) (*time.Location, error) {
+// zoneNamed also reads an offset from UTC, in decimal hours or with minutes. Under the mere heading "Zone" that needs a sign, because a
+// bare number there may be a part of the building.
+func (t *punchTable) zoneNamed(name string) (*time.Location, error) {
 	hours, _, ok := table.ParseAmount(strings.TrimPrefix(strings.TrimPrefix(name, "UTC"), "GMT"))
-	if !ok || math.Abs(hours) > 14 || math.Mod(hours*4, 1) != 0 {
+	if !ok || math.Abs(hours) > 14 || math.Mod(hours*4, 1) != 0 || (t.match("zone").By == "name" && !strings.ContainsAny(name, "+-−")) {
 		return zone.Load(name)
 	}
 	seconds := int(hours * 3600)

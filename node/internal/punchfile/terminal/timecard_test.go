@@ -130,6 +130,8 @@ var timecards = []struct{ name, file, want string }{
 	{"a break in full-width digits", card + ",Break" + cardDay + "8:00,16:00,６０", "a in 7/08:00, a break_start 7/11:30, a break_end 7/12:30, a out 7/16:00"},
 	{"offsets as zones", card + ",Zone" + cardDay + "3:00,11:00,-5.0\n7,2026-12-07,13:30,,UTC+05:30", dayShift + ", 7 in 7/08:00"},
 	{"unknown offsets", card + ",tz" + cardDay + "3:00,11:00,-5.0", "asks unused_column tz"},
+	{"areas under Zone", card + ",Zone" + cardDay + "8:00,16:00,3", "bad_value(zone)"},
+	{"seven equal headings of no use", "Kuka,Date,In,Out" + strings.Repeat(",Custom", 7) + cardDay + "8:00,16:00,,,,,,,", "missing_column(employee)"},
 	{"decimals", "Employee ID,Time\n7.0,2026-12-07 08:00", "7 auto 7/08:00"},
 	{"ids that are nearly right", card + "\nA,2026-12-07,8:00,16:00\n007,2026-12-07,8:00,", dayShift + ", 7 in 7/08:00"},
 	{"a badge that is nearly an id", card + "\n07,2026-12-07,8:00,", "07 in 7/08:00"},
