@@ -474,7 +474,7 @@ func TestTwoLookalikesCanHaveDifferentAnswers(t *testing.T) {
 func TestAnAddressThatSeveralPeopleHaveIsLeftOut(t *testing.T) {
 	t.Parallel()
 	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.0.email", "entries.1.email", "entries.2.email"), []importStep{
-		{"Employee ID,Name,Email\n00123,Ben Ott,hr@example.com\nanna,Anna Berg,HR@example.com\ncy,Cy Lee,cy@example.com", "", "", "none none cy@example.com"},
+		{"Employee ID,Name,Email\n00123,Ben Ott,hr@example.com\nanna,Anna Berg,HR@example.com\ncy,Cy Lee,cy@example.com\ndi,Di Ray,hr@example.com", "", "", "none none cy@example.com"},
 	})
 }
 

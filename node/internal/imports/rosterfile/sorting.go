@@ -20,7 +20,7 @@ type sortedRows struct {
 	timed    bool            // see splitMoments
 	remarks  []table.Witness // the unused columns of a list of holidays
 	answers  *table.Findings
-	// sharers has the ids beside each e-mail address, as far as it takes to tell that there are several.
+	// sharers has the ids beside each e-mail address, up to manySharers.
 	sharers map[string][]string
 }
 
@@ -168,13 +168,17 @@ func saysWorked(remark string) bool { return remark != "" && isWorkedWord(remark
 
 var saysVacant = table.HasWord(words("vacant, vacancy, tbd, tbh, tba, open position, unfilled, vakant, unbesetzt, 空缺")...)
 
+// manySharers is the number of people from which a shared address is taken for an office's. Between two it is more likely a mistake,
+// so the second row is refused.
+const manySharers = 3
+
 func sharersIn(r *table.Reader) map[string][]string {
 	sharers := make(map[string][]string)
 	for line := range r.Rows {
 		email := strings.ToLower(line.Field("email"))
 		name := fullName(row{cells: line})
 		id := cmp.Or(line.Field("employee"), name)
-		if known := sharers[email]; email != "" && len(known) < 2 && !slices.Contains(known, id) {
+		if known := sharers[email]; email != "" && len(known) < manySharers && !slices.Contains(known, id) {
 			sharers[email] = append(known, id)
 		}
 	}
@@ -183,7 +187,7 @@ func sharersIn(r *table.Reader) map[string][]string {
 
 func (s *sortedRows) employee(r *row, line *table.Row) error {
 	// An address signs one person in, so one that a file gives to several people, such as the office's, can be nobody's.
-	if email := strings.ToLower(line.Field("email")); len(s.sharers[email]) > 1 {
+	if email := strings.ToLower(line.Field("email")); len(s.sharers[email]) == manySharers {
 		r.set("email", "")
 		r.findings = append(r.findings, table.Finding{Code: "shared_email", Value: email,
 			Message: fmt.Sprintf("several people have the address %.64q, so it is left out", email)})
