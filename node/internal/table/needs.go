@@ -68,14 +68,10 @@ func (h *header) missing(schema Schema, mapped map[string]string) *Error {
 	}
 	e := schema.Check(h.has)
 	if e != nil {
-		e.Message += h.advice()
+		e.Message += "; the header has " + quoted(h.cells) + "; name other headers with --map COLUMN=HEADER"
 		e.Candidates = h.cells
 	}
 	return e
-}
-
-func (h *header) advice() string {
-	return "; the header has " + quoted(h.cells) + "; name other headers with --map COLUMN=HEADER"
 }
 
 func (h *header) lacks(ways ...[]string) *Error {
@@ -83,7 +79,8 @@ func (h *header) lacks(ways ...[]string) *Error {
 	for _, other := range ways[1:] {
 		parts = append(parts, strings.Join(other, " and "))
 	}
-	return errorf(MissingColumn, "%s%s", strings.Join(parts, ", or "), h.advice()).choose(ways[0][0], h.cells)
+	return errorf(MissingColumn, "%s; the header has %s; if it is one of these, add --map '%s=HEADER'",
+		strings.Join(parts, ", or "), quoted(h.cells), ways[0][0]).choose(ways[0][0], h.cells)
 }
 
 // proposal finds headers for the columns that a file lacks.
