@@ -145,7 +145,7 @@ var doubts = map[Code]doubt{
 	BadgeOverlap:   keeping(forLayout, "the holder who begins later gets the punches"),
 	ScheduleBegins: keeping(never, "the earlier days have no shifts"),
 	OtherDays:      keeping(forLayout, "the dates count"),
-	NoKind:         {forLayout, []answer{{"leave", "it is annual leave"}, {"sick", "it is sickness"}}},
+	NoKind:         {never, []answer{{"leave", "it is annual leave"}, {"sick", "it is sickness"}}},
 	MaybePending:   keeping(forLayout, "it is approved"),
 	CutHours:       keeping(forLayout, "only the planned hours count"),
 	ReplacesLeave:  keeping(forLayout, "the file's time off replaces it"),

@@ -199,7 +199,7 @@ components:
     Answer:
       name: answer
       in: query
-      description: "`CODE=ANSWER`, once for each doubt. The `choices` of a doubt have the values."
+      description: "`CODE=ANSWER`, or `CODE:VALUE=ANSWER` for the rows with one value, once for each doubt. The `choices` of a doubt have the values."
       schema: {type: array, items: {type: string}}
     Encoding:
       name: encoding

@@ -274,6 +274,7 @@ func TestTimeOffCountsAsItIsStatedOrIsHeldBack(t *testing.T) {
 		"no type": {
 			{"employee,date\nanna,<-3>", "", "no_kind[2]", "0.00"},
 			{"", "answer=no_kind=leave", "", "8.00"},
+			{"employee,date\nanna,<-2>", "", "no_kind[2]", "8.00"},
 		},
 		"approved and pending": {
 			{"employee,kind,date,approved,pending\nanna,leave,<-3>,true,true\nanna,leave,<-2>,true,false\nanna,leave,<-1>,false,true", "", "maybe_pending[2]", "8.00"},
