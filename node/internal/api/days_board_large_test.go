@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/timesheet"
 )
 
@@ -30,6 +31,7 @@ func (longCounts) Counts(ctx context.Context, _ string, _ board.Query, _ board.L
 
 func TestCountsThatOutlastARequestServeTheNextOne(t *testing.T) {
 	h := newStaffedShop(t).serve(t)
+	h.cfg.Tempo = tempo.Tempo{}
 	cfg := timesheet.DefaultCountCacheConfig()
 	cfg.Keep = time.Hour
 	h.cacheCounts(cfg, longCounts{})

@@ -12,6 +12,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3filter"
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -314,7 +315,10 @@ func TestOtherPathsAndMethods(t *testing.T) {
 }
 
 func TestPunchHasTheDeadline(t *testing.T) {
-	h := newHarness(t, func(c *Config, _ *Deps) { c.PunchTimeout = time.Hour })
+	h := newHarness(t, func(c *Config, _ *Deps) {
+		c.PunchTimeout = time.Hour
+		c.Tempo = tempo.Tempo{}
+	})
 	left := make(chan time.Duration, 1)
 	h.store.fail = func(ctx context.Context, _ string) error {
 		deadline, _ := ctx.Deadline()

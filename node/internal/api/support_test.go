@@ -26,6 +26,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/company/state"
 	"github.com/punchclock/punchclock/node/internal/history"
+	"github.com/punchclock/punchclock/node/internal/plumbing/tempo"
 	"github.com/punchclock/punchclock/node/internal/testkit/opengate"
 	"github.com/punchclock/punchclock/node/punch"
 	"github.com/punchclock/punchclock/region"
@@ -167,6 +168,7 @@ func (h *harness) start(tb testing.TB, changes []func(*Config, *Deps)) {
 	h.spans = tracetest.NewSpanRecorder()
 	h.metrics = sdkmetric.NewManualReader()
 	cfg := Config{Node: "us-east-n1-x", Region: "us-east", PunchTimeout: 15 * time.Second, MaxBody: 1 << 20}
+	cfg.Tempo = tempo.Named(tempo.LimitsOnly) // On a busy machine a healthy request could miss a deadline of production.
 	deps := Deps{
 		Gate: opengate.Open{}, Levels: opengate.Open{}, Recorder: h.store, Reader: h.store, Auth: h.mustVerifier(tb), Cluster: h.cluster,
 		Homes: idle{}, Imports: idle{}, Leavers: idle{}, Pages: idle{}, Contacts: &h.contacts,

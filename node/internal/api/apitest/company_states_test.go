@@ -150,6 +150,8 @@ func TestTheBoardOfAMovingCompanyShowsTheMorning(t *testing.T) {
 	s := NewShop(t, env, "ana", "ben", "mia")
 	s.WorkedHours("ana", 3, 9)
 	s.Punch(s.Token, "ana", "in", s.At(6, 0))
+	// In CockroachDB's dialect the flip does not wait for a fold that has begun, whose new days would be blamed on the reads.
+	s.until("the shop's days are stored", func() bool { return s.rowsOf("pending") == 0 })
 	operator, err := env.OpenAsSuperuser(t.Context(), home)
 	s.must(err)
 	defer operator.Close()
