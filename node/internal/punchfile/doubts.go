@@ -86,15 +86,16 @@ func (f *File) checkRows() (long []session) {
 func (f *File) noteUnheld() {
 	const atOnce = 1000
 	users := slices.DeleteFunc(slices.Clone(f.Punches.employees), func(id string) bool { return !terminal.Reserved(id) })
-	users = users[:min(len(users), atOnce)]
-	if len(users) == 0 {
-		return
-	}
-	badges, _, err := f.People.LoadTaken(users)
-	for _, id := range users {
-		if err == nil && !slices.Contains(badges, id) { // A log must be imported even if the badges cannot be read.
-			f.Findings.Mark(table.Finding{Line: f.Punches.at(int(f.Punches.places[id][0])).Line, Code: "no_badge", Value: id,
-				Message: "nobody has the badge " + id + ", so its punches count only once you have assigned it"})
+	for some := range slices.Chunk(users, atOnce) {
+		badges, _, err := f.People.LoadTaken(some)
+		if err != nil {
+			return // A log must be imported even if the badges cannot be read.
+		}
+		for _, id := range some {
+			if !slices.Contains(badges, id) {
+				f.Findings.Mark(table.Finding{Line: f.Punches.at(int(f.Punches.places[id][0])).Line, Code: "no_badge", Value: id,
+					Message: "nobody has the badge " + id + ", so its punches count only once you have assigned it"})
+			}
 		}
 	}
 }

@@ -31,11 +31,18 @@ func datesOf(row *Row) (beside, inside string, apart time.Duration) {
 	return beside, inside, a.Sub(b).Abs()
 }
 
-const workDateSlack = 24 * time.Hour
+const (
+	workDateSlack = 24 * time.Hour
+	// mostTypos is how many distant dates of a short file may still be typos.
+	mostTypos = 2
+)
 
-// findDistantDates notes whether the dates lie far apart in at least half of the first rows. The few that lie side by side then do so
-// by chance.
+// findDistantDates counts the first rows whose dates lie far apart, if at least half of them do. The few that lie side by side then do
+// so by chance.
 func (r *Reader) findDistantDates() {
+	if !r.Has("in_date") && !r.Has("date") {
+		return
+	}
 	rows := r.plainRows()
 	all := 0
 	distant := 0
@@ -45,17 +52,22 @@ func (r *Reader) findDistantDates() {
 			distant++
 		}
 	}
-	r.hasDistantDates = distant > 0 && 2*distant >= all
+	if 2*distant >= all {
+		r.distantDates = distant
+	}
 }
 
 // settleDates returns the doubt about a row's two dates, if any, and applies its answer.
 func (r *Reader) settleDates(row *Row) []Finding {
 	beside, inside, apart := datesOf(row)
-	if apart == 0 || (apart <= workDateSlack && !r.hasDistantDates) {
+	if apart == 0 || (apart <= workDateSlack && r.distantDates == 0) {
 		return nil
 	}
 	doubt := Found(TwoDates, "the row has the date %s, but its time has the date %s", beside, inside)
 	doubt.Value = beside + " / " + inside
+	if r.distantDates <= mostTypos {
+		doubt.Scale = doubt.Value // The answer about a typo says nothing about the next one.
+	}
 	for i := range r.columns {
 		if r.columns[i].Type == Time && r.report.Answer(doubt) == "date" && IsDate(row.values[i]) {
 			row.values[i] = row.values[i][min(len(row.values[i]), len(time.DateOnly)+1):]

@@ -68,8 +68,11 @@ func (r *Reader) openLegacy(data string, find func(scanner) *header) error {
 
 // canRead reports whether every byte of a file is text in a remembered encoding.
 func canRead(data, name string) bool {
+	if name == "" {
+		return false
+	}
 	text, _ := io.ReadAll(Decoded(strings.NewReader(data), name)) // a string cannot fail to be read
-	return name != "" && !bytes.ContainsFunc(text, isGarbled)
+	return !bytes.ContainsFunc(text, isGarbled)
 }
 
 // isGarbled recognises what an encoding makes of the bytes that it does not define.

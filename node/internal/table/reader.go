@@ -28,12 +28,12 @@ type Reader struct {
 	cursor  plainRows
 	sorting *sorting
 
-	isLegacy        bool // the text is not UTF-8
-	hasDistantDates bool
-	ofFile          []Finding // the doubts about every row
-	unused          []unusedColumn
-	compared        map[int]bool // the columns that are witnesses
-	hidden          map[int]bool // the rows that a workbook hides
+	isLegacy     bool // the text is not UTF-8
+	distantDates int
+	ofFile       []Finding // the doubts about every row
+	unused       []unusedColumn
+	compared     map[int]bool // the columns that are witnesses
+	hidden       map[int]bool // the rows that a workbook hides
 }
 
 // Open reads and examines a whole file. An *Error is a fault of the file or the options; other errors are from reading.

@@ -162,6 +162,14 @@ func TestATimecardPaysWhatItStatesOrIsHeldBack(t *testing.T) {
 		"a night beside a mistyped date": {
 			{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00\nanna,<-2>,<-2> 08:00,<-2> 09:00\nanna,<-1>,<-40> 08:00,<-40> 09:00", "", "two_dates[4]", "3.00"},
 		},
+		"a mistyped date, and next month's": {
+			{card + "\nanna,<-3>,<-40> 08:00,<-40> 16:00", "answer=two_dates=date", "", "8.00"},
+			{card + "\nanna,<-41>,<-2> 08:00,<-2> 09:00", "", "two_dates[2]", "8.00"},
+		},
+		"a meaningless date in all times, and next month's": {
+			{card + "\nanna,<-6>,<-40> 08:00,<-40> 09:00\nanna,<-5>,<-40> 08:00,<-40> 09:00\nanna,<-4>,<-40> 08:00,<-40> 09:00", "answer=two_dates=date", "", "3.00"},
+			{card + "\nanna,<-3>,<-41> 08:00,<-41> 09:00\nanna,<-2>,<-41> 08:00,<-41> 09:00\nanna,<-1>,<-41> 08:00,<-41> 09:00", "", "", "6.00"},
+		},
 		"a night's work date":     {{card + "\nanna,<-4>,<-3> 01:00,<-3> 03:00", "", "", "2.00"}},
 		"an empty column of ids":  {{"First Name,Last Name,Employee Number,Date,In,Out\nAnna,Berg,,<-3>,08:00a,04:00p", "", "", "8.00"}},
 		"a total in that column":  {{"Employee Number,First Name,Last Name,Date,In,Out\n,Anna,Berg,<-3>,08:00,16:00\nTotal,,,,,", "", "", "8.00"}},
@@ -465,6 +473,29 @@ func TestWordsAfterAShiftAreAnsweredOneByOne(t *testing.T) {
 	})
 }
 
+func TestARotaWithManyUnknownWordsSharesOneQuestionAmongTheLast(t *testing.T) {
+	t.Parallel()
+	lines := []string{"Date,Employee,Shift"}
+	for i := range 60 {
+		lines = append(lines, fmt.Sprintf("<%d>,anna,10-14 word%c%c", i+1, 'a'+i/26, 'a'+i%26))
+	}
+	open := new(doubtShop(t).importFile("shifts/import", strings.Join(lines, "\n"))).open()
+	if len(open) != 51 || !strings.HasPrefix(open[0], "shift_words[52 53 ") {
+		t.Errorf("60 words leave %v open, want a question for each of 50 and one for the rest", open)
+	}
+}
+
+func TestWeekdaysOfLeaveAreNotCountedOverAHolidayUnasked(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	monday := -7 - (int(s.Now.Weekday())+6)%7
+	s.given(`POST /v1/roster/schedules?rebuild=1 {"schedule":"daily","calendar":"local","effective_from":"<-50>","cycle_start":"<-60>",`+
+		`"cycle":[{"start":"08:00","end":"16:00"}]}`, fmt.Sprintf("holidays calendar,date,name local,<%d>,Feast", monday+1))
+	s.followImports(timeOffFile, shown("/v1/roster/absences?fresh=1", "entries.0.kind"), []importStep{
+		{fmt.Sprintf("employee,kind,Start date,Days\nanna,leave,<%d>,3", monday), "answer=no_last_day=weekdays", "days[2]", "none"},
+	})
+}
+
 func TestTwoLookalikesCanHaveDifferentAnswers(t *testing.T) {
 	t.Parallel()
 	doubtShop(t).followImports("roster/employees", shown("/v1/roster/employees?fresh=1", "entries.0.name", "entries.1.name", "entries.2.name"), []importStep{
@@ -557,5 +588,18 @@ func TestALogSaysWhichUserNumbersWaitForABadge(t *testing.T) {
 	got := Call[reading](s, s.Token, "POST /v1/punch-files?source=T1&zone=UTC", []byte(file), 200)
 	if fmt.Sprint(len(got.Punches), got.Causes) != "3 [{no_badge [3]}]" {
 		t.Errorf("the log has %d punches and the notes %v, want all three and a note about user 8", len(got.Punches), got.Causes)
+	}
+}
+
+func TestALargeLogNamesEveryUserNumberWithoutABadge(t *testing.T) {
+	t.Parallel()
+	s := doubtShop(t)
+	lines := []string{"User ID,Time"}
+	for user := range 1001 {
+		lines = append(lines, fmt.Sprint(user+1000, ",<-3> 08:00"))
+	}
+	got := Call[struct{ Causes []struct{ Rows int } }](s, s.Token, "POST /v1/punch-files?source=T1&zone=UTC", []byte(s.expand(strings.Join(lines, "\n"), "")), 200)
+	if fmt.Sprint(got.Causes) != "[{1001}]" {
+		t.Errorf("the notes have the rows %v, want one note about 1001", got.Causes)
 	}
 }
