@@ -20,6 +20,7 @@ type imported struct {
 	Doubts []struct {
 		Code, Column, Answer string
 		Lines                []int
+		Hours                float64
 	}
 	File    struct{ Learned []object }
 	Digest  string
@@ -543,6 +544,14 @@ func TestARotaWithTwoDatesInARowIsPlannedOnTheChosenOne(t *testing.T) {
 		{"Date,Start,End,Employee\n<3>,<40> 19:00,<40> 23:00,Anna Berg", "", "two_dates[2]", "28800"},
 		{"", "answer=two_dates=date", "", "14400"},
 	})
+}
+
+func TestTheHoursOfASplitShiftAreAtStakeOnce(t *testing.T) {
+	t.Parallel()
+	got := doubtShop(t).importFile("shifts/import", "Date,Start,End,Employee\n<3>,<40> 08:00,<40> 10:00,anna\n<3>,<40> 19:00,<40> 23:00,anna")
+	if len(got.Doubts) != 1 || got.Doubts[0].Hours != 6 {
+		t.Errorf("the doubts are %+v, want one about 6 hours", got.Doubts)
+	}
 }
 
 func TestAVacancyIsNotEmployedUnasked(t *testing.T) {

@@ -292,7 +292,11 @@ func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 	for i := range all {
 		f := &all[i]
 		f.Line = cmp.Or(f.Line, first, item.EmptyLine)
-		if f.Hours+f.Days == 0 && l.findings.Stops(*f) {
+		// An item of several rows may have the same doubt in each, and its hours are at stake only once.
+		isRepeated := slices.ContainsFunc(all[:i], func(other table.Finding) bool {
+			return other.Code == f.Code && other.Column == f.Column && (!f.IsApart || other.Value == f.Value)
+		})
+		if f.Hours+f.Days == 0 && !isRepeated && l.findings.Stops(*f) {
 			f.Hours = item.Hours
 			f.Days = item.Days
 		}
