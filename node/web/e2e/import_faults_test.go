@@ -120,3 +120,21 @@ func TestAnImportAsksItsDoubtsTogetherWithTheMissingColumns(t *testing.T) {
 	p.sees("create IDs from their names")
 	p.asks(1)
 }
+
+func TestAnImportWaitsWhileOtherCompaniesFilesFillTheNode(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "anna")
+	p := s.open("/board/timesheets", s.token, `{
+		let refusals = 4;
+		const send = fetch;
+		window.fetch = async (url, init) => String(url).includes("confirm=") && refusals-- > 0
+			? Response.json({ code: "overloaded" }, { status: 503, headers: { "Retry-After": 1 } }) : send(url, init);
+	}`)
+	p.hit("Import punches")
+	p.dropFile("Employee ID,Date,In,Out\nanna," + s.DateIn(-3) + ",08:00,16:00\n")
+	p.hit("Import 2 punches")
+	p.await(`/2 new punches|Try again/.test(document.querySelector("dialog[open]").innerText)`)
+	if shown := js[string](p, `document.querySelector("dialog[open]").innerText`); !strings.Contains(shown, "2 new punches") {
+		t.Errorf("the import gave up: %s", shown)
+	}
+}

@@ -47,17 +47,25 @@ export function address(pattern: string, params: Params = {}): string {
   return String(query) ? `${path}?${query}` : path;
 }
 
-const maxTries = 3;
 const maxPause = 2_000;
 
-/** Waits out a brief failure, as when a node has forwarded the request to a peer that just died. */
+/**
+ * Says how often a request is tried. A node may have forwarded it to a peer that just died. A node also reads only two files at
+ * once, and makes the sender of a third one wait, so that it need not hold the file in memory.
+ */
+function maxTries({ code }: Trouble, { body }: { body?: unknown }): number {
+  if (code === "unavailable") return 3;
+  return code === "overloaded" && body instanceof Blob ? 30 : 1;
+}
+
+/** Waits out a brief failure. */
 async function insist(token: string | undefined, options: object): ReturnType<typeof request> {
   for (let tries = 1; ; tries++) {
     try {
       return await request(token, options);
     } catch (error) {
-      const pause = error instanceof Trouble && error.code === "unavailable" ? error.wait : 0;
-      if (!pause || pause > maxPause || tries === maxTries) throw error;
+      const pause = error instanceof Trouble && tries < maxTries(error, options) ? error.wait : 0;
+      if (!pause || pause > maxPause) throw error;
       await new Promise((done) => setTimeout(done, pause));
     }
   }
