@@ -28,8 +28,8 @@ type Reader struct {
 	cursor  plainRows
 	sorting *sorting
 
-	isLegacy     bool // the text is not UTF-8
-	distantDates int
+	isLegacy     bool      // the text is not UTF-8
+	distantDates int       // as findDistantDates counts them
 	ofFile       []Finding // the doubts about every row
 	unused       []unusedColumn
 	compared     map[int]bool // the columns that are witnesses
