@@ -10,7 +10,8 @@ import { Link, navigate, useRoute } from "../lib/router";
 import { Loaded, Page, usePages } from "../lib/ui";
 import { PersonDialog } from "../people/edit";
 import { ImportDialog } from "../people/import";
-import { CompanyStep, RulesStep, type StepProps } from "./company";
+import { CompanyStep, type StepProps } from "./company";
+import { RulesStep } from "./rules";
 import { t } from "./texts";
 
 const steps = ["company", "rules", "people", "done"] as const;
