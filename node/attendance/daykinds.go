@@ -4,8 +4,8 @@ import "slices"
 
 // A date is a working day, a rest day or a holiday, and overtime tiers can pay each kind at its own rate. Under
 // Settings.RatesByCalendar the kind follows from the calendar and the pattern, so planning work on a date does not change it,
-// and a holiday's hours are counted by the clock. Without that setting the rota and the work date decide. The setting can lower
-// pay, so a company chooses its date, and until then the days that it would change are marked.
+// and a holiday's hours are counted by the clock. Without that setting the rota and the work date decide. Companies get the setting
+// by default, but it can lower pay, so older dates keep theirs, and the days that it would change are marked.
 
 // halvesPerWeek are the half days from Monday to Friday.
 const halvesPerWeek = 10

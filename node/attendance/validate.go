@@ -51,7 +51,7 @@ func (s *Settings) Validate() error {
 	return firstError(
 		validDate("effective_from", s.EffectiveFrom),
 		s.OutsideShift.validate(),
-		s.UsualLunch.validUsual(),
+		s.UsualLunch.validUsual(""),
 		within("day_boundary", int(s.DayBoundary), 0, latestBoundary, unitClock),
 		oneOf("pairing", s.Pairing, AsPressed, Alternating, FirstLast, FirstInLastOut),
 		within("wrong_key_seconds", s.WrongKeySeconds, 0, 5*60, "seconds"),
@@ -182,9 +182,9 @@ func (s *Shift) validLunch(field string) *punch.Error {
 	return nil
 }
 
-func (l *Lunch) validUsual() *punch.Error {
+func (l *Lunch) validUsual(prefix string) *punch.Error {
 	if l != nil && (l.Start < 0 || l.End <= l.Start || l.End > endOfDay) {
-		return punch.InvalidField("usual_lunch", "must end after its start on the same date, is %s to %s", l.Start, l.End)
+		return punch.InvalidField(prefix+"usual_lunch", "must end after its start on the same date, is %s to %s", l.Start, l.End)
 	}
 	return nil
 }

@@ -36,7 +36,8 @@ const (
 	KioskOnly ClockIn = "kiosk"
 )
 
-// Site is a place of work. Each of Zone, Calendar, Pay and Limits that it sets replaces the company's as a whole.
+// Site is a place of work. Each of Zone, Calendar, Pay and Limits that it sets replaces the company's as a whole. If it sets
+// DeductLunch, that and UsualLunch replace both of the company's.
 type Site struct {
 	ID       string    `json:"site"`
 	Name     string    `json:"name"`
@@ -49,6 +50,9 @@ type Site struct {
 	ClockIn  ClockIn   `json:"clock_in,omitzero"`
 	Area     *Area     `json:"area,omitzero"`
 	Retired  bool      `json:"retired,omitzero"` // no longer offered, but kept so that past hours show its name
+
+	DeductLunch *bool  `json:"deduct_lunch,omitzero"`
+	UsualLunch  *Lunch `json:"usual_lunch,omitzero"`
 }
 
 // Area is the circle within which a phone is near a site.
@@ -125,6 +129,10 @@ func (s *Settings) At(site string) Settings {
 		local.Calendar = cmp.Or(own.Calendar, s.Calendar)
 		local.Pay = cmp.Or(own.Pay, s.Pay)
 		local.Limits = *cmp.Or(own.Limits, &s.Limits)
+		if own.DeductLunch != nil {
+			local.DeductLunch = *own.DeductLunch
+			local.UsualLunch = own.UsualLunch
+		}
 	}
 	return local
 }
@@ -187,6 +195,8 @@ func (s *Site) validate(prefix string) error {
 	switch a := s.Area; {
 	case s.Calendar != "" && !ValidName(s.Calendar):
 		return punch.InvalidField(prefix+"calendar", NameRule)
+	case s.UsualLunch != nil && s.DeductLunch == nil:
+		return punch.InvalidField(prefix+"deduct_lunch", "is required with usual_lunch, because the two replace the company's together")
 	case a == nil && s.ClockIn == NearSite:
 		return punch.InvalidField(prefix+"area", "is required if clock_in is %q", NearSite)
 	case a == nil:
@@ -203,6 +213,7 @@ func (s *Site) validate(prefix string) error {
 		return err
 	}
 	return firstError(
+		s.UsualLunch.validUsual(prefix),
 		within(prefix+"kiosks", len(s.Kiosks), 0, maxKiosks, "devices"),
 		oneOf(prefix+"clock_in", cmp.Or(s.ClockIn, Anywhere), Anywhere, NearSite, KioskOnly),
 	)

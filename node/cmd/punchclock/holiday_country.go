@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/csv"
 	"encoding/json/v2"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -19,8 +18,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
-	"github.com/punchclock/punchclock/node/internal/store"
-	"github.com/punchclock/punchclock/region"
 )
 
 // holidayCountries is `punchclock holiday countries`.
@@ -49,10 +46,8 @@ type holidayCountry struct {
 	Year     int    `arg:"" help:"Year, such as 2027."`
 	Company  string `help:"Company's id." required:""`
 	Calendar string `help:"Calendar to add to. By default the company's calendar, or a new one named after the code."`
-	Use      bool   `help:"Also make it the company's calendar in the settings that apply to that year. Needs --rebuild if they apply to past days."`
+	Use      bool   `help:"Also make it the company's calendar in the settings that apply to that year, in place of another. Needs --rebuild if they apply to past days."`
 	Dates    string `help:"Which date is the day off when a holiday has a substitute day: observed (the substitute), actual or both." enum:"observed,actual,both" default:"observed"`
-	RestDays *bool  `help:"For China: store swapped rest days, which pay nothing, and substitute days as such, or with --no-rest-days as holidays. By default new dates become rest days, and stored dates stay as they are." negatable:""`
-	From     string `help:"The first date to which --rest-days or --no-rest-days applies. By default --rest-days begins after the last closed pay period, and --no-rest-days with the year." placeholder:"DATE"`
 	DryRun   bool   `help:"List the holidays and whether they would be in effect, and store nothing."`
 }
 
@@ -72,7 +67,7 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer done()
-	versions, err := db.Settings(ctx, c.Company)
+	set, err := db.RuleSet(ctx, c.Company)
 	if err != nil {
 		return err
 	}
@@ -80,14 +75,16 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	versions = settingsOfYear(versions, c.Year)
+	versions := settingsOfYear(set.Settings, c.Year)
 	calendar := c.calendar(place.Code, versions[len(versions)-1].Calendar, used)
 	if !attendance.ValidName(calendar) {
 		return fmt.Errorf("--calendar: %s", attendance.NameRule)
 	}
 
-	if days, err = c.withRestDays(ctx, db, calendar, days); err != nil {
-		return err
+	days = keepingStoredParts(days, set.Holidays, calendar)
+	if isFirstCalendar(set, calendar, used) {
+		c.Use = true
+		c.Rebuild = true // as for any holiday, because it only records a fact
 	}
 
 	how := roster.Change{Company: c.Company, Rebuild: c.Rebuild, DryRun: c.DryRun}
@@ -112,72 +109,22 @@ func (c *holidayCountry) Run(ctx context.Context, out io.Writer) error {
 	return preview(out)
 }
 
-// withRestDays returns the days as they are to be stored. A stored date changes its kind only if a flag asks for that, and only
-// from that flag's first date on, because the change can take back pay.
-func (c *holidayCountry) withRestDays(ctx context.Context, db *store.DB, calendar string, days []holidays.Day) ([]holidays.Day, error) {
-	from, err := c.restDaysFrom(ctx, db)
-	if err != nil {
-		return nil, err
-	}
-	set, err := db.RuleSet(ctx, c.Company)
-	if err != nil {
-		return nil, err
-	}
-	asHolidays := c.RestDays != nil && !*c.RestDays
+// keepingStoredParts returns the days with the parts that the calendar already has for them, because another part can take back pay.
+func keepingStoredParts(days []holidays.Day, stored []attendance.Holiday, calendar string) []holidays.Day {
 	days = slices.Clone(days)
-	var stillPaid []string
 	for i := range days {
-		day := &days[i]
-		if day.DayOff == "" {
-			continue
-		}
-		stored := slices.IndexFunc(set.Holidays, func(h attendance.Holiday) bool { return h.Calendar == calendar && h.Date.String() == day.Date })
-		isKept := stored >= 0 && day.Date < from.String()
-		if isKept {
-			day.DayOff = set.Holidays[stored].Part
-		} else if asHolidays {
-			day.DayOff = attendance.Full
-		}
-		if day.DayOff == attendance.Full {
-			stillPaid = append(stillPaid, day.Date)
+		j := slices.IndexFunc(stored, func(h attendance.Holiday) bool { return h.Calendar == calendar && h.Date.String() == days[i].Date })
+		if j >= 0 && days[i].DayOff != "" {
+			days[i].DayOff = stored[j].Part
 		}
 	}
-	if len(stillPaid) > 0 {
-		fmt.Fprintf(os.Stderr, "warning: %d swapped rest days and substitute days are paid as holidays, although the make-up days are paid too; "+
-			"to change that, repeat this command with --rest-days --from=%s, "+
-			"or with a later date if closed runs are to keep their holiday hours\n", len(stillPaid), stillPaid[0])
-	}
-	return days, nil
+	return days
 }
 
-// restDaysFrom returns the first stored date that may change its kind. By default --rest-days spares closed periods.
-func (c *holidayCountry) restDaysFrom(ctx context.Context, db *store.DB) (attendance.Date, error) {
-	switch {
-	case c.From != "" && c.RestDays == nil:
-		return 0, errors.New("--from needs --rest-days or --no-rest-days")
-	case c.RestDays == nil:
-		return attendance.MaxDate, nil
-	case c.From != "":
-		from, err := attendance.ParseDate(c.From)
-		if err != nil {
-			return 0, fmt.Errorf("--from: %w", err)
-		}
-		return from, nil
-	case !*c.RestDays:
-		return attendance.MinDate, nil
-	}
-	company, err := db.Company(ctx, c.Company)
-	if err != nil {
-		return 0, err
-	}
-	periods, err := db.Periods(ctx, region.Name(company.HomeRegion), c.Company)
-	from := attendance.MinDate
-	for _, p := range periods {
-		if p.Closed {
-			from = max(from, p.To+1)
-		}
-	}
-	return from, err
+// isFirstCalendar reports whether a company has no calendar, and this one is not meant for a site or a schedule alone.
+func isFirstCalendar(set *attendance.RuleSet, calendar string, used []string) bool {
+	hasCalendar := slices.ContainsFunc(set.Settings, func(s attendance.Settings) bool { return s.Calendar != "" })
+	return !hasCalendar && !slices.Contains(used, calendar)
 }
 
 func (c *holidayCountry) warnAbout(place holidays.Place) {

@@ -2,12 +2,12 @@ package main
 
 import (
 	"context"
-	"encoding/json/v2"
 	"fmt"
 	"io"
 	"os"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/imports/rosterfile"
@@ -49,11 +49,10 @@ func printPresets(out io.Writer, list ...settings.Preset) error {
 
 type presetApply struct {
 	rostering
-	Preset          string           `arg:"" help:"Name of the preset: us-federal, california, germany, china or none."`
-	Company         string           `help:"Company's id." required:""`
-	From            *attendance.Date `help:"First date under the new rules; today by default. An earlier one needs --rebuild." placeholder:"DATE"`
-	RatesByCalendar bool             `help:"Also let rest days and holidays follow the calendar, which China's preset needs."`
-	DryRun          bool             `help:"Show what would change, and store nothing."`
+	Preset  string           `arg:"" help:"Name of the preset: us-federal, california, germany, china or none."`
+	Company string           `help:"Company's id." required:""`
+	From    *attendance.Date `help:"First date under the new rules. By default today, or the start for a company without earlier punches. A past date needs --rebuild." placeholder:"DATE"`
+	DryRun  bool             `help:"Show what would change, and store nothing."`
 }
 
 // Run implements the command.
@@ -66,38 +65,38 @@ func (c *presetApply) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	return c.save(ctx, out, roster.Change{Company: c.Company, DryRun: c.DryRun}, func(ctx context.Context, in rosterfile.Import) (rosterfile.Result, error) {
-		versions, err := in.Store.Settings(ctx, c.Company)
+		var result rosterfile.Result
+		db := in.Store.(*store.DB)
+		versions, err := db.Settings(ctx, c.Company)
 		if err != nil {
-			return rosterfile.Result{}, err
+			return result, err
 		}
-		from := in.Change.Today
-		if c.From != nil {
-			from = *c.From
-		}
-		if err := warnOfOwnRules(ctx, in.Store.(*store.DB), c.Company); err != nil {
-			return rosterfile.Result{}, err
-		}
-		if len(preset.CalendarTiers) > 0 && !c.RatesByCalendar && !versions[len(versions)-1].RatesByCalendar {
-			fmt.Fprintln(os.Stderr, "warning: planned rest days and work beyond the standard week will earn no overtime; "+
-				"repeat this command with --rates-by-calendar")
+		if err := warnOfOwnRules(ctx, db, c.Company); err != nil {
+			return result, err
 		}
 		if preset.ExceedsBank(versions[len(versions)-1].Pay) {
 			fmt.Fprintln(os.Stderr, "warning: the company keeps its overtime_bank. "+preset.BankWarning)
 		}
-		edit := func(s *attendance.Settings) {
-			s.RatesByCalendar = s.RatesByCalendar || c.RatesByCalendar
-			*s = preset.Apply(*s)
-		}
-		in.Store = settingsEdit{in.Store.(*store.DB), edit}
-		changed := settings.EditFrom(versions, from, edit)
-		if len(changed) == 0 {
-			fmt.Fprintf(out, "the settings from %s already follow this preset\n", from)
-		}
-		text, err := json.Marshal(changed)
+
+		request := *in.Request
+		request.Change = in.Change
+		plan, err := db.Apply(ctx, &request, change.Company{Rules: settings.Choices{Preset: &preset.Name}, From: c.From})
 		if err != nil {
-			return rosterfile.Result{}, err
+			return result, err
 		}
-		return in.JSON(ctx, roster.Settings, text)
+		if len(plan.Outcomes) == 0 {
+			fmt.Fprintln(out, "the settings already follow this preset")
+		}
+		result.Unit = "entry"
+		result.Read = len(plan.Outcomes)
+		for _, outcome := range plan.Outcomes {
+			if outcome.State == roster.Created {
+				result.Created++
+			} else {
+				result.Changed++
+			}
+		}
+		return result, nil
 	})
 }
 

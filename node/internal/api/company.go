@@ -36,6 +36,8 @@ type wireCompany struct {
 
 	Costs bool `json:"costs,omitzero"` // the company has rates, and the caller may see costs
 
+	Questions []settings.Question `json:"questions,omitempty"`
+
 	Features []upgrade.Feature `json:"features,omitempty"` // the pages offer a feature of upgrade.Table only if it is listed
 
 	Workplace *attendance.Workplace `json:"workplace,omitzero"`
@@ -102,21 +104,29 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 			wireOvertimeRequests: co.overtimeRequests(""),
 		}
 		w.Profile, w.Costs, err = a.profileAndCosts(c, home, look)
+		w.Questions = a.openQuestions(&w.Profile, &co)
 		return err
 	})
 	return w, co, err
 }
 
+// openQuestions returns what a company has yet to answer. During an upgrade it returns nothing, because some answers cannot be stored.
+func (a *API) openQuestions(profile *settings.Profile, co *company) []settings.Question {
+	if !a.store.Deployed().Allows(upgrade.Questions) {
+		return nil
+	}
+	return profile.OpenQuestions(&co.Settings[len(co.Settings)-1])
+}
+
 type wireCompanyChange struct {
 	settings.ProfilePatch
-	SelfApproval    *bool               `json:"self_approval"`
-	OpenOnHolidays  *bool               `json:"open_on_holidays"`
-	RatesByCalendar *bool               `json:"rates_by_calendar"`
-	ApproveOvertime *bool               `json:"approve_overtime"`
-	Zone            *string             `json:"zone"`
-	Preset          *string             `json:"preset"`
-	WeekStart       *attendance.Weekday `json:"week_start"`
-	Workplace       *wireWorkplace      `json:"workplace"`
+	settings.Choices
+	From           *attendance.Date    `json:"from"`
+	SelfApproval   *bool               `json:"self_approval"`
+	OpenOnHolidays *bool               `json:"open_on_holidays"`
+	Zone           *string             `json:"zone"`
+	WeekStart      *attendance.Weekday `json:"week_start"`
+	Workplace      *wireWorkplace      `json:"workplace"`
 }
 
 type wireWorkplace struct {
@@ -127,29 +137,26 @@ type wireWorkplace struct {
 	Jobs []attendance.Job `json:"jobs"`
 }
 
-// resolve gives the sites the rules of their presets.
-func (w *wireWorkplace) resolve() (*attendance.Workplace, error) {
+// resolve returns the workplace, and the presets of its sites by their ids.
+func (w *wireWorkplace) resolve() (*attendance.Workplace, map[string]settings.Preset, error) {
 	if w == nil {
-		return nil, nil
+		return nil, nil, nil
 	}
 	workplace := &attendance.Workplace{Jobs: w.Jobs}
+	presets := make(map[string]settings.Preset)
 	for i := range w.Sites {
-		site := w.Sites[i].Site
 		if name := w.Sites[i].Preset; name != "" {
 			preset, err := settings.FindPreset(name)
 			if err != nil {
-				return nil, punch.InvalidField(fmt.Sprintf("workplace.sites[%d].preset", i), "there is no preset %.64q; see GET /v1/presets", name)
+				return nil, nil, punch.InvalidField(fmt.Sprintf("workplace.sites[%d].preset", i), "there is no preset %.64q; see GET /v1/presets", name)
 			}
-			rules := preset.Apply(attendance.Settings{Pay: site.Pay})
-			// Pay must not be nil, because that would make the site inherit the company's pay rules.
-			site.Pay = cmp.Or(rules.Pay, new(attendance.PayRules))
-			site.Limits = &rules.Limits
+			presets[w.Sites[i].ID] = preset
 		}
-		workplace.Sites = append(workplace.Sites, site)
+		workplace.Sites = append(workplace.Sites, w.Sites[i].Site)
 	}
 	probe := attendance.DefaultSettings("UTC")
 	probe.Workplace = workplace
-	return workplace, probe.Validate()
+	return workplace, presets, probe.Validate()
 }
 
 // settingsEdit validates the fields that belong to the attendance settings, and returns a function that applies them.
@@ -159,27 +166,12 @@ func (w *wireCompanyChange) settingsEdit() (edit func(*attendance.Settings), err
 			return nil, punch.InvalidField("zone", "%s", err)
 		}
 	}
-	var preset settings.Preset
-	if w.Preset != nil {
-		preset, err = settings.FindPreset(*w.Preset)
-	}
 	return func(s *attendance.Settings) {
 		s.Zone = *cmp.Or(w.Zone, &s.Zone)
 		s.WeekStart = *cmp.Or(w.WeekStart, &s.WeekStart)
 		s.SelfApproval = *cmp.Or(w.SelfApproval, &s.SelfApproval)
 		s.OpenOnHolidays = *cmp.Or(w.OpenOnHolidays, &s.OpenOnHolidays)
-		s.RatesByCalendar = *cmp.Or(w.RatesByCalendar, &s.RatesByCalendar)
-		switch {
-		case w.ApproveOvertime == nil:
-		case *w.ApproveOvertime:
-			s.OutsideShift = cmp.Or(s.OutsideShift, &attendance.OutsideShift{FlagFromMinutes: 30, ShortLunch: true, StandardDay: true})
-		default:
-			s.OutsideShift = nil
-		}
-		if w.Preset != nil {
-			*s = preset.Apply(*s)
-		}
-	}, err
+	}, nil
 }
 
 func (a *API) putCompany(c *call) (reply, error) {
@@ -190,19 +182,20 @@ func (a *API) putCompany(c *call) (reply, error) {
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
 		return reply{}, err
 	}
-	if err := w.Validate(); err != nil {
+	if err := w.ProfilePatch.Validate(); err != nil {
 		return reply{}, err
 	}
 	edit, err := w.settingsEdit()
 	if err != nil {
 		return reply{}, err
 	}
-	workplace, err := w.Workplace.resolve()
+	workplace, presets, err := w.Workplace.resolve()
 	if err != nil {
 		return reply{}, err
 	}
 
-	if _, err := a.apply(c, roster.Change{}, change.Company{Profile: w.ProfilePatch, Settings: edit, Workplace: workplace}); err != nil {
+	what := change.Company{Profile: w.ProfilePatch, Rules: w.Choices, Settings: edit, Workplace: workplace, SitePresets: presets, From: w.From}
+	if _, err := a.apply(c, roster.Change{}, what); err != nil {
 		return reply{}, err
 	}
 	body, _, err := a.describeCompany(c, board.Look{Fresh: true})

@@ -1,8 +1,6 @@
 package api
 
 import (
-	"slices"
-
 	"cmp"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -11,17 +9,14 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
+	"github.com/punchclock/punchclock/region"
 )
 
-// listPresets answers GET /v1/presets. As the API document says, it lists some presets only with the parameter all.
 func listPresets(c *call) (reply, error) {
-	p := c.parameters("all")
-	all := p.flag("all")
-	if p.err != nil {
+	if p := c.parameters(); p.err != nil {
 		return reply{}, p.err
 	}
-	presets := slices.DeleteFunc(settings.Presets(), func(preset settings.Preset) bool { return preset.IsNew() && !all })
-	return c.answerDerived(map[string]any{"presets": presets}, 0)
+	return c.answerDerived(map[string]any{"presets": settings.Presets()}, 0)
 }
 
 func listCountries(c *call) (reply, error) {
@@ -36,7 +31,7 @@ func listCountries(c *call) (reply, error) {
 	for _, place := range holidays.Places() {
 		countries = append(countries, wireCountry{place, place.SpecialDays()})
 	}
-	return c.answerDerived(map[string]any{"countries": countries}, 0)
+	return c.answerDerived(map[string]any{"countries": countries, "states": settings.States()}, 0)
 }
 
 func (a *API) addCountryHolidays(c *call) (reply, error) {
@@ -44,8 +39,8 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		Country  string         `json:"country"`
 		Dates    holidays.Dates `json:"dates"`
 		Site     string         `json:"site"`
-		RestDays *bool          `json:"rest_days"`
-		LastYear bool           `json:"last_year"`
+		LastYear *bool          `json:"last_year"`
+		Year     int            `json:"year"`
 	}
 	p := c.parameters("impact")
 	preview := p.flag("impact")
@@ -71,7 +66,13 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	list := settings.List{Place: place, Dates: dates, RestDays: w.RestDays == nil || *w.RestDays, LastYear: w.LastYear}
+	list := settings.List{Place: place, Dates: dates, Year: w.Year}
+	if list.LastYear, err = a.wantsLastYear(c, &co, w.LastYear); err != nil {
+		return reply{}, err
+	}
+	if _, err := place.Days(w.Year, dates); err != nil && w.Year != 0 {
+		return reply{}, punch.InvalidField("year", "%s", err)
+	}
 	var draft settings.Draft
 	var calendar string
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
@@ -89,9 +90,6 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 	if missing := settings.MissingYears(list, how.Today); len(missing) > 0 {
 		body["missing_years"] = missing
 	}
-	if !list.RestDays && len(place.SpecialDays()) > 0 {
-		body["warning"] = "rest_days_are_paid"
-	}
 	if err == nil && preview {
 		body["impact"], err = a.impact(c, previewed)
 	}
@@ -99,4 +97,18 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		return reply{}, err
 	}
 	return c.answerChange(body, true)
+}
+
+// wantsLastYear says whether a list of holidays includes last year. Unless the caller has chosen, a company's first list does, because
+// the company may bring along the hours of December. One that has closed a run gets no more than it asks for.
+func (a *API) wantsLastYear(c *call, co *company, chosen *bool) (wanted bool, err error) {
+	if chosen != nil || co.On(co.today()).Calendar != "" {
+		return chosen != nil && *chosen, nil
+	}
+	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
+		periods, err := a.store.Periods(c.ctx, region.Name(home), c.caller.Company)
+		wanted = len(periods) == 0
+		return err
+	})
+	return wanted, err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
@@ -23,7 +24,7 @@ type chosenRun struct {
 	home     string
 	co       company
 	calendar payroll.Calendar
-	signsOff bool
+	profile  settings.Profile
 	restored time.Time // the latest restore of the database, or zero
 	layouts  payroll.Layouts
 }
@@ -66,7 +67,7 @@ func (a *API) withRunsSince(c *call, p *parameters, since attendance.Date, do fu
 		if err != nil {
 			return err
 		}
-		return do(&chosenRun{calendar.On(date), home, co, calendar, profile.SignsOff(), restored, layouts})
+		return do(&chosenRun{calendar.On(date), home, co, calendar, profile, restored, layouts})
 	})
 }
 
@@ -120,6 +121,8 @@ type wireChecklist struct {
 	wireComplete
 	payroll.Checklist
 	payroll.Marked
+	Questions    []settings.Question `json:"questions,omitempty"`
+	Lapses       []settings.Lapse    `json:"missing_holidays,omitempty"`
 	OwnPay       payroll.OwnPayItems `json:"own_pay,omitzero"`
 	Misplaced    rezone.List         `json:"misplaced_punches,omitzero"`
 	Held         *wireHeldRows       `json:"held_rows,omitzero"`
@@ -156,6 +159,10 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 		for date := r.From - 1; date <= r.To; date++ { // a night shift follows the rules of the date on which it starts
 			w.OutsideShift = w.OutsideShift || r.co.On(date).OutsideShift != nil
 		}
+		if r.State != payroll.Closed {
+			w.Questions = a.openQuestions(&r.profile, &r.co)
+			w.Lapses = settings.Lapses(new(r.co.On(r.To)), open.Holidays, r.To)
+		}
 		w.RestoredAt = r.co.paidBefore(r.Run, r.restored)
 		w.OwnPay = a.ownPay(c, r, end)
 		w.Debts = a.bankDebts(c, r)
@@ -167,7 +174,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 
 func (a *API) openPoints(c *call, r *chosenRun) (payroll.OpenPoints, error) {
 	hasSites := slices.ContainsFunc(r.co.Settings, func(s attendance.Settings) bool { return s.Workplace != nil })
-	return a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, hasSites)
+	return a.store.OpenPoints(c.ctx, r.home, c.caller.Company, r.Run, r.calendar.AdjustsFrom(r.Run), hasSites)
 }
 
 // ownPay returns what people did that raises their own pay in a run. It does so for a closed run too, because someone may

@@ -51,7 +51,7 @@ func newWireSignOff(sheet *payroll.RunSheet, r *chosenRun, allowed *change.Allow
 		w.Sponsor = s.Sponsor
 		w.SignedAt = s.At
 	}
-	if r.signsOff {
+	if r.profile.SignsOff() {
 		w.May = allowed.SignOff(r.Run, sheet.Employee)
 	}
 	return w

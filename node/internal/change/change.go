@@ -213,6 +213,7 @@ func (d *decision) run(c Change) (err error) {
 	if err := c.decide(d); err != nil {
 		return err
 	}
+	d.followRates(c)
 	if err := d.followPairs(); err != nil {
 		return err
 	}

@@ -1,8 +1,10 @@
 package change
 
 import (
+	"cmp"
 	"encoding/json/jsontext"
 	"encoding/json/v2"
+	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
@@ -14,17 +16,26 @@ import (
 // ProfileDocument names the company's profile among its documents.
 const ProfileDocument = "profile"
 
-// Company edits a company's profile and settings. If the company has no punch from before today, the edit applies to
-// every version of the settings. Otherwise it applies from today on.
+// Company edits a company's profile and settings.
 type Company struct {
 	Profile   settings.ProfilePatch
+	Rules     settings.Choices
 	Settings  func(*attendance.Settings) // may be nil
 	Workplace *attendance.Workplace      // the sites and jobs that apply from today on; nil keeps the stored ones
+	// SitePresets has the presets that sites of the Workplace get, by their ids.
+	SitePresets map[string]settings.Preset
+	// From is the first date of the edit. If it is nil, that is today, unless the company has no punch from before today, in which
+	// case the edit applies to every version of the settings.
+	From *attendance.Date
 }
 
-func (Company) needs() (Needs, error) {
-	return Needs{Profile: true, Past: true, Documents: []DocumentKey{{Name: ProfileDocument}, {Name: AllowancesDocument}}}, nil
+func (c Company) needs() (Needs, error) {
+	documents := []DocumentKey{{Name: ProfileDocument}, {Name: AllowancesDocument}}
+	return Needs{Profile: true, Past: true, Holidays: c.place() != "", Documents: documents}, c.Rules.Validate()
 }
+
+// place returns the country or state that the change names, if any.
+func (c Company) place() string { return *cmp.Or(c.Profile.Country, new(string)) }
 
 func (c Company) decide(d *decision) (err error) {
 	// Readers look up the sites for the current work date, which is still yesterday until the day boundary. The edit must
@@ -32,19 +43,14 @@ func (c Company) decide(d *decision) (err error) {
 	if c.Workplace != nil {
 		d.today = board.Today(d.stored.Now, *d.stored.settingsOn(d.today), d.zone)
 	}
-	from := attendance.MinDate
-	if d.stored.FirstPunch < d.today {
-		from = d.today
+	draft, err := c.draft(d)
+	if err != nil {
+		return err
 	}
-	edited := settings.EditFrom(d.stored.versions(), from, func(s *attendance.Settings) {
-		if c.Settings != nil {
-			c.Settings(s)
-		}
-		if c.Workplace != nil {
-			s.Workplace = settings.CarryWorkplace(s.Workplace, d.workplaceFrom(d.today), c.Workplace)
-		}
-	})
-	if err := Settings(edited).decide(d); err != nil {
+	if err := Holidays(draft.Holidays).decide(d); err != nil {
+		return err
+	}
+	if err := Settings(draft.Settings).decide(d); err != nil {
 		return err
 	}
 	for _, o := range d.plan.Outcomes {
@@ -52,15 +58,74 @@ func (c Company) decide(d *decision) (err error) {
 			return o.Err
 		}
 	}
+	d.version = new(CompanyVersion(d.stored.Profile, d.stored.versions()))
+	return c.editProfile(d)
+}
 
+// draft returns the versions of the settings and the holidays that the change stores.
+func (c Company) draft(d *decision) (settings.Draft, error) {
+	set := d.stored.ruleSet()
+	hasWorked := d.stored.FirstPunch < d.today
+	from := attendance.MinDate
+	if hasWorked {
+		from = d.today
+	}
+	from = *cmp.Or(c.From, &from)
+	// A company that is created during an upgrade has the defaults of an older one.
+	if len(d.stored.Settings) == 0 && !hasWorked {
+		set.Settings[0].RatesByCalendar = true
+	}
+
+	current := set.Settings[len(set.Settings)-1].Calendar
+	draft, calendar, err := c.Rules.Calendar(&set, current, c.place(), d.today)
+	edit := func(s *attendance.Settings) {
+		c.Rules.Apply(s, &d.stored.Profile, c.place())
+		if s.Calendar == current {
+			s.Calendar = calendar
+		}
+		if c.Settings != nil {
+			c.Settings(s)
+		}
+	}
+	today := d.stored.settingsOn(d.today)
+	edit(today)
+	workplace := c.workplaceUnder(today)
+	draft.Settings = settings.EditFrom(set.Settings, from, func(s *attendance.Settings) {
+		edit(s)
+		if workplace != nil {
+			s.Workplace = settings.CarryWorkplace(s.Workplace, d.workplaceFrom(d.today), workplace)
+		}
+	})
+	return draft, err
+}
+
+// workplaceUnder returns the Workplace with the presets of its sites, for a company with the given settings.
+func (c Company) workplaceUnder(company *attendance.Settings) *attendance.Workplace {
+	if c.Workplace == nil {
+		return nil
+	}
+	sites := slices.Clone(c.Workplace.Sites)
+	for i := range sites {
+		if preset, chosen := c.SitePresets[sites[i].ID]; chosen {
+			sites[i] = preset.ApplyToSite(sites[i], company)
+		}
+	}
+	return &attendance.Workplace{Sites: sites, Jobs: c.Workplace.Jobs}
+}
+
+func (c Company) editProfile(d *decision) (err error) {
 	if wanted := c.Profile.SignOff; wanted != nil && *wanted == d.stored.Profile.SignsOff() {
 		c.Profile.SignOff = nil // so that the member stays absent until it is used
 	}
 	if c.Profile.SignOff != nil && !d.By.Governs() && d.hasOwner() {
 		return refuse(punch.Forbidden, "sign_off", "only an owner may change sign_off")
 	}
+	// Confirmations cannot be stored during an upgrade. The company is then asked once more afterwards.
+	confirmed := c.Rules.Confirm(d.stored.Profile.Confirmed)
+	if !slices.Equal(confirmed, d.stored.Profile.Confirmed) && len(d.stored.Upgrades.Missing()) == 0 {
+		c.Profile.Confirmed = &confirmed
+	}
 
-	d.version = new(CompanyVersion(d.stored.Profile, d.stored.versions()))
 	key := DocumentKey{Name: ProfileDocument}
 	if c.Profile != (settings.ProfilePatch{}) {
 		d.next.Documents[key], err = overlay(d.stored.Documents[key], c.Profile)

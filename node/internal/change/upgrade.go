@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/company/holidays"
+	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/payroll"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
@@ -23,9 +25,23 @@ var oneTime = map[upgrade.Correction]func(d *decision, record *upgrade.Record, f
 		d.refold("", from, attendance.MaxDate)
 		return true, nil
 	},
+	upgrade.RatesByCalendar: func(d *decision, _ *upgrade.Record, from attendance.Date) (bool, error) {
+		return settings.RatesKindsOfDay(new(d.stored.ruleSet()), from) && d.rateByCalendar(from), nil
+	},
+	upgrade.ChinasRestDays: func(d *decision, _ *upgrade.Record, from attendance.Date) (tell bool, _ error) {
+		for _, h := range holidays.PaidRestDays(d.stored.ruleSet().Holidays) {
+			if h.Date >= from {
+				d.next.Holidays[DayKey{Name: h.Calendar, Date: h.Date}] = h
+				tell = true
+			}
+		}
+		return tell, nil
+	},
 }
 
-func (Upgrade) needs() (Needs, error) { return Needs{Profile: true, Periods: true}, nil }
+func (Upgrade) needs() (Needs, error) {
+	return Needs{Profile: true, Periods: true, Schedules: true, Holidays: true}, nil
+}
 
 func (Upgrade) decide(d *decision) error {
 	stored := &d.stored.Upgrades

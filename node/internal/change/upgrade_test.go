@@ -63,3 +63,55 @@ func TestEveryCorrectionHasItsRule(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUpgradeCorrectsChinasRulesFromTheCompanysDate(t *testing.T) {
+	date := func(text string) attendance.Date {
+		d, _ := attendance.ParseDate(text)
+		return d
+	}
+	f := shop()
+	f.Now = time.Date(2027, time.October, 3, 0, 0, 0, 0, time.UTC)
+	f.Profile.PayPeriod.Rhythm = settings.Monthly
+	f.Schedules[DayKey{Name: "six", Date: date("2027-01-01")}] = attendance.Schedule{
+		Name: "six", EffectiveFrom: date("2027-01-01"), Cycle: []*attendance.Shift{nil},
+		OvertimeTiers: []attendance.OvertimeTier{{Basis: attendance.OnRestDays, Multiplier: 2}},
+	}
+	for _, calendar := range []string{"CN", "other"} {
+		for _, day := range []string{"2027-05-05", "2027-10-01", "2027-10-07"} {
+			f.Holidays[DayKey{Name: calendar, Date: date(day)}] = attendance.Holiday{Calendar: calendar, Date: date(day), Name: "x", Part: attendance.Full}
+		}
+	}
+	f.Holidays[DayKey{Name: "CN", Date: date("2027-10-09")}] = attendance.Holiday{Calendar: "CN", Date: date("2027-10-09"), Name: "x", Part: attendance.AsFriday}
+
+	plan, err := Decide(operator, f, Upgrade{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := plan.Holidays; len(got) != 1 || got[0].Key != (DayKey{Name: "CN", Date: date("2027-10-07")}) || got[0].New.Part != attendance.SwappedRestDay {
+		t.Errorf("the holidays change by %+v, want only China's 7 October to become a rest day", got)
+	}
+	for _, version := range plan.Settings {
+		if version.New.RatesByCalendar != (version.Key == date("2027-10-01")) {
+			t.Errorf("the settings from %s have rates by the calendar: %t", version.Key, version.New.RatesByCalendar)
+		}
+	}
+	if len(plan.Settings) == 0 || len(plan.Upgrades.Notices) != 3 {
+		t.Errorf("%d versions change, and the notices are %+v", len(plan.Settings), plan.Upgrades.Notices)
+	}
+}
+
+func TestAnOlderCompanysFirstRateForRestDaysFollowsTheCalendar(t *testing.T) {
+	f := shop()
+	next := *f.settingsOn(attendance.MaxDate)
+	next.EffectiveFrom = attendance.DateOf(f.Now) + 7
+	next.Pay = &attendance.PayRules{OvertimeTiers: []attendance.OvertimeTier{{Basis: attendance.OnHolidays, Multiplier: 2}}}
+	plan, err := Decide(operator, f, Settings{next})
+	if err != nil || len(plan.Settings) == 0 {
+		t.Fatalf("got %+v and %v", plan, err)
+	}
+	for _, version := range plan.Settings {
+		if version.New.RatesByCalendar != (version.Key == next.EffectiveFrom) {
+			t.Errorf("the settings from %s have rates by the calendar: %t", version.Key, version.New.RatesByCalendar)
+		}
+	}
+}

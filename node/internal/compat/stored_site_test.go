@@ -48,7 +48,7 @@ var (
 	newIn04 = []string{"sites", "drafts", "ledger", "passkeys", "seals", compactRows}
 	newIn05 = []string{"API keys", "webhooks", "answers", "sign-offs", "approvals", "standby", "unpaid leave", "payouts", "sealed rules"}
 	newIn06 = []string{"counts", "notes", "import records", "office rules", askingOnRequest}
-	newIn07 = []string{"banked overtime", "wages", "push devices", "closings"}
+	newIn07 = []string{"banked overtime", "wages", "push devices", "closings", "China's preset"}
 )
 
 func releaseHas(release, subject string) bool { return !slices.Contains(lacks[release], subject) }

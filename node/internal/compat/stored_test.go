@@ -52,6 +52,7 @@ var subjects = []struct {
 	{"wages", storeWages},
 	{"push devices", storePushDevices},
 	{"closings", storeClosings},
+	{"China's preset", storeChinasPreset},
 }
 
 // TestReleasesDataOpensWhole opens a database that each release has created. A release with compact rows finalizes such a

@@ -27,6 +27,10 @@ var replacements = map[string]string{
 	"allow-ignored": "`punchclock upgrade check` without it",
 	"hours-of":      "`punchclock upgrade check` without it",
 
+	"rates-by-calendar": "`punchclock preset apply` without it, because a preset is complete",
+	"rest-days":         "`punchclock holiday add-country` without it, because the upgrade corrects stored dates",
+	"no-rest-days":      "`punchclock holiday add-country` without it",
+
 	"punchclock audit":    "`punchclock-lab audit`",
 	"punchclock database": "`punchclock-lab database`",
 	"punchclock demo":     "`punchclock-lab demo`",

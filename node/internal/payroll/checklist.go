@@ -32,15 +32,21 @@ type Checklist struct {
 	Implausible    Items `json:"implausible,omitzero"`
 	NoShows        Items `json:"no_shows,omitzero"`
 	UnapprovedTime Items `json:"unapproved_time,omitzero"`
+	LegalLimits    Items `json:"legal_limits,omitzero"`
+	// UnknownPeople has the days of ids that are nobody's, such as a badge that was never assigned. A company without any people has none.
+	UnknownPeople Items `json:"unknown_people,omitzero"`
 }
+
+// LegalLimitMarks are the marks of a day that breaks a limit on working time, or lacks a break.
+var LegalLimitMarks = []attendance.Mark{attendance.MarkShortRest, attendance.MarkLongDay, attendance.MarkLongWeek, attendance.MarkMissingBreak}
 
 // notImplausible are the marks that have a line of their own in the checklist, or that raise no doubt about a day's hours.
 var notImplausible = []attendance.Mark{
 	attendance.MarkMissingIn, attendance.MarkMissingOut, attendance.MarkMissedShift, attendance.MarkUnapprovedTime,
 	attendance.MarkOffSite, attendance.MarkUnknownJob, attendance.MarkUnassignedJob, attendance.MarkOtherSiteRules,
+	attendance.MarkLongWeek, attendance.MarkMissingBreak,
 
 	attendance.MarkCorrected, attendance.MarkLate, attendance.MarkLeftEarly, attendance.MarkWorkedOnHoliday, attendance.MarkSentLate,
-	attendance.MarkLongWeek, attendance.MarkMissingBreak,
 }
 
 // ImplausibleMarks returns all other marks, so that a new mark reaches the checklist unless someone decides otherwise.

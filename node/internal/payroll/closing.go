@@ -57,6 +57,7 @@ type OpenPoints struct {
 	// Checklist and Marked are empty for a closed run.
 	Checklist Checklist
 	Marked    Marked
+	Holidays  []attendance.Holiday // not read for a closed run
 	// Held has the rows that imports have held back, also in a closed run.
 	Held held.Summary
 	// Adjusted says that days of a closed run have adjustments, which keeps it from being reopened.

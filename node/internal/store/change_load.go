@@ -129,7 +129,7 @@ func (l *factLoader) queueRules(schedules, holidays bool) {
 		}
 		l.Upgrades = s.record
 	})
-	v.orOfCompany(stored, func() bool { return len(l.Settings) == 0 }, `time_zone`, func(name string) { l.Defaults = attendance.DefaultSettings(name) })
+	v.orOfCompany(stored, func() bool { return len(l.Settings) == 0 }, `time_zone`, func(name string) { l.Defaults = l.Upgrades.Defaults(name) })
 	l.queueCalendar(schedules, holidays)
 }
 

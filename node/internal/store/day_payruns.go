@@ -26,6 +26,9 @@ const (
 	requestsOfRun   = `SELECT c.employee_id, c.work_date FROM corrections AS c
 		WHERE HERE(c) AND c.decision = 'requested' AND c.work_date BETWEEN $4 AND $5 AND ` + acrossEmployees + `
 		AND NOT EXISTS (SELECT 1 FROM decisions AS d WHERE HERE(d) AND d.correction_id = c.correction_id)`
+	unknownOfRun = daysOfRun + ` AND d.status IN ('present', 'late', 'left_early', 'missing_out', 'working', 'on_break')
+		AND NOT EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e) AND e.employee_id = d.employee_id)
+		AND EXISTS (SELECT 1 FROM employees AS e WHERE HERE(e))`
 	leaveOfRun = `SELECT l.employee_id, greatest(l.from_date, $4::date) AS work_date FROM leave_requests AS l
 		WHERE HERE(l) AND l.state = 'pending' AND l.to_date >= $4::date AND l.from_date <= $5`
 )
@@ -39,6 +42,7 @@ var (
 	implausibleOfRun = exceptionsOfRun + ` AND ` + hasMark(payroll.ImplausibleMarks()...)
 	noShowsOfRun     = exceptionsOfRun + ` AND (d.status = 'absent' OR ` + missedShift + `)`
 	unapprovedOfRun  = exceptionsOfRun + ` AND ` + hasMark(attendance.MarkUnapprovedTime)
+	overLimitsOfRun  = exceptionsOfRun + ` AND ` + hasMark(payroll.LegalLimitMarks...)
 )
 
 // hasMark returns the condition that the day d has one of the marks. Packed and plain documents have the same text for
@@ -51,14 +55,19 @@ func hasMark(marks ...attendance.Mark) string {
 	return `d.document ~ '"marks":.[a-z_",]*"(` + strings.Join(names, "|") + `)"'`
 }
 
-func (db *DB) queueChecklist(v *companyView, run payroll.Run, list *payroll.Checklist) {
+func (db *DB) queueChecklist(v *companyView, run payroll.Run, adjustsFrom attendance.Date, list *payroll.Checklist) {
 	*list = payroll.Checklist{}
 	for sql, items := range map[string]*payroll.Items{
-		clockedInOfRun: &list.ClockedIn, missingOfRun: &list.MissingPunches, requestsOfRun: &list.Corrections, leaveOfRun: &list.Leave,
+		clockedInOfRun: &list.ClockedIn, missingOfRun: &list.MissingPunches, unknownOfRun: &list.UnknownPeople,
 		implausibleOfRun: &list.Implausible, noShowsOfRun: &list.NoShows, unapprovedOfRun: &list.UnapprovedTime,
+		overLimitsOfRun: &list.LegalLimits,
 	} {
 		db.queueItems(v, run, sql, items)
 	}
+	// The decision of a request about a closed date is paid by this run, as an adjustment.
+	run.From = adjustsFrom
+	db.queueItems(v, run, requestsOfRun, &list.Corrections)
+	db.queueItems(v, run, leaveOfRun, &list.Leave)
 }
 
 func (db *DB) queueItems(v *companyView, run payroll.Run, sql string, items *payroll.Items) {
@@ -81,8 +90,11 @@ func (db *DB) queueMarked(v *companyView, run payroll.Run, list *payroll.Marked)
 	db.queueItems(v, run, marked(attendance.MarkOtherSiteRules), &list.OtherSiteRules)
 }
 
-// OpenPoints reads in one round trip what needs attention in a run. Only a company with sites can have marked days.
-func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.Run, hasSites bool) (open payroll.OpenPoints, err error) {
+// OpenPoints reads in one round trip what needs attention in a run. The run pays the adjustments of the dates since adjustsFrom.
+// Only a company with sites can have marked days.
+func (db *DB) OpenPoints(
+	ctx context.Context, home, company string, run payroll.Run, adjustsFrom attendance.Date, hasSites bool,
+) (open payroll.OpenPoints, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(_ context.Context, v *companyView) error {
 		open = payroll.OpenPoints{}
 		v.queueUnsettled(run.From, run.To, &open.Unsettled)
@@ -91,7 +103,8 @@ func (db *DB) OpenPoints(ctx context.Context, home, company string, run payroll.
 			v.queueRunAdjusted(run, &open.Adjusted)
 			return nil
 		}
-		db.queueChecklist(v, run, &open.Checklist)
+		db.queueChecklist(v, run, adjustsFrom, &open.Checklist)
+		into(&open.Holidays, scanHoliday, v.queue(holidaysSQL))
 		if hasSites {
 			db.queueMarked(v, run, &open.Marked)
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/store/dbconn"
+	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
 // rulesVersion identifies a state of a company's rules, under which their compiled form is cached. Each table contributes
@@ -108,7 +109,7 @@ func (r *ruleRows) parse(company string) (*attendance.RuleSet, error) {
 	}
 	set := &attendance.RuleSet{Settings: stored.versions, Holidays: slices.Clone(r.holidays), Upgrades: stored.record.Rules}
 	if set.Settings == nil {
-		set.Settings = []attendance.Settings{attendance.DefaultSettings(r.zone)}
+		set.Settings = []attendance.Settings{stored.record.Defaults(r.zone)}
 	}
 	for _, document := range r.schedules {
 		s, err := parseRule(document, "schedules", company, attendance.ParseSchedule)
@@ -157,12 +158,14 @@ func (v *companyView) queueSettings(list *[]attendance.Settings) {
 }
 
 func (v *companyView) queueSettingsAndUpgrades(list *[]attendance.Settings, upgrades *[]attendance.Upgrade) {
+	var record upgrade.Record
 	stored := v.readSettings(v.queue(settingsSQL), func(s *storedSettings) {
+		record = s.record
 		*list = s.versions
 		*upgrades = s.record.Rules
 	})
 	v.orOfCompany(stored, func() bool { return len(*list) == 0 }, `time_zone`, func(name string) {
-		*list = []attendance.Settings{attendance.DefaultSettings(name)}
+		*list = []attendance.Settings{record.Defaults(name)}
 	})
 }
 

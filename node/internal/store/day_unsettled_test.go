@@ -45,6 +45,6 @@ func TestUnsettledFindsSessionsWithoutAnOutAndPendingWork(t *testing.T) {
 
 // unsettled returns what can still change the days from one date to another.
 func (s *testStore) unsettled(home region.Name, company string, from, to attendance.Date) (board.Unsettled, error) {
-	open, err := s.OpenPoints(s.ctx, string(home), company, payroll.Run{From: from, To: to}, false)
+	open, err := s.OpenPoints(s.ctx, string(home), company, payroll.Run{From: from, To: to}, from, false)
 	return open.Unsettled, err
 }

@@ -14,12 +14,16 @@ const RecordDocument = "settings/upgrades"
 // Correction names a one-time correction, which every company gets once after the deployment's version has risen.
 type Correction string
 
-// RulesVersion6 gives a company the rules version 6 from a date on.
-const RulesVersion6 Correction = "rules_6"
+// The corrections. Each applies from the company's date on.
+const (
+	RulesVersion6   Correction = "rules_6"           // the rules version 6
+	RatesByCalendar Correction = "rates_by_calendar" // that setting, for a company with a rate for rest days or holidays
+	ChinasRestDays  Correction = "china_rest_days"   // the moved weekends in China's list of holidays are no longer paid
+)
 
 // Corrections lists the corrections of all releases, in the order in which a company gets them. None is ever removed, because a
 // company can arrive from any earlier release. Package change says what each of them does.
-var Corrections = []Correction{RulesVersion6}
+var Corrections = []Correction{RulesVersion6, RatesByCalendar, ChinasRestDays}
 
 // Record is what upgrades have done to a company.
 type Record struct {
@@ -52,6 +56,14 @@ func (r *Record) NewestRulesFrom() attendance.Date {
 		}
 	}
 	return attendance.MaxDate + 1
+}
+
+// Defaults returns the settings of a company that has stored none. An older company does not get rates by the calendar in this way,
+// because they would change the days that it has already paid.
+func (r *Record) Defaults(zone string) attendance.Settings {
+	s := attendance.DefaultSettings(zone)
+	s.RatesByCalendar = r.NewestRulesFrom() == attendance.MinDate
+	return s
 }
 
 // Missing returns the corrections that the company has not had, in their order.

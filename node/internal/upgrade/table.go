@@ -19,6 +19,8 @@ const (
 	MisplacedPunches Feature = "misplaced_punches"
 	LayoutExcludes   Feature = "layout_excludes"
 	HeldRows         Feature = "held_rows"
+	SiteLunches      Feature = "site_lunches"
+	Questions        Feature = "questions"
 	// PayLists is the list that a closing freezes, and with it the settled hours of banked overtime.
 	PayLists Feature = "pay_lists"
 )
@@ -49,6 +51,8 @@ var Table = []Row{
 		Feature: HeldRows, Members: []string{"employee_documents/held:", "company_documents/held:"},
 		Routes: []string{"POST /v1/imports/held", "POST /v1/pay-runs/held-rows/dismiss"},
 	},
+	{Feature: SiteLunches, Members: []string{"settings.workplace.sites.deduct_lunch", "settings.workplace.sites.usual_lunch"}},
+	{Feature: Questions, Members: []string{"company_documents/profile.confirmed"}},
 	{Feature: PayLists, Members: []string{
 		"employee_documents/pay:", "employee_documents/bank:settled:", "employee_documents/bank:kept:", "employee_documents/bank:paid:.offsets",
 		"statements.pay",

@@ -49,7 +49,7 @@ func (v *Visitor) sign(ctx context.Context, caller string, claims ...string) {
 // SetUp does what a new owner does on the first page, with each preset in turn. Her totals need the rules that this has stored.
 func (v *Visitor) SetUp(ctx context.Context) {
 	var offered struct{ Presets []struct{ Preset string } }
-	v.read(ctx, "owner", "GET /v1/presets?all=1", "", &offered)
+	v.read(ctx, "owner", "GET /v1/presets", "", &offered)
 	if len(offered.Presets) == 0 {
 		v.failures = append(v.failures, errors.New("no preset is offered"))
 	}

@@ -4,10 +4,9 @@ import (
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
-	"github.com/punchclock/punchclock/node/internal/api/apitest"
 )
 
-func TestAnOwnerAcceptsRatesByTheCalendarAndPairsRestDays(t *testing.T) {
+func TestAManagerPairsRestDaysWithDaysOff(t *testing.T) {
 	t.Parallel()
 	s := newShop(t)
 	monday := 8 - int(s.now.Weekday())
@@ -20,15 +19,6 @@ func TestAnOwnerAcceptsRatesByTheCalendarAndPairsRestDays(t *testing.T) {
 	})
 	s.Post("/v1/roster/assignments", object{"employee": "anna", "schedule": "Office", "from": on(0)})
 
-	p := s.open("/board/settings/rules", s.token)
-	p.sees("do not earn their overtime yet")
-	p.hit("Update")
-	p.enter("Applies from", s.DateIn(0))
-	p.savePast("Update", "Save and recalculate")
-	if versions := apitest.Stored[attendance.Settings](s.Shop, "settings"); !versions[len(versions)-1].RatesByCalendar {
-		t.Fatalf("the settings are %+v", versions)
-	}
-
 	pairedWith := func(date string) string {
 		type row struct {
 			Days []struct{ Planned attendance.Shift }
@@ -36,7 +26,7 @@ func TestAnOwnerAcceptsRatesByTheCalendarAndPairsRestDays(t *testing.T) {
 		rota := api[struct{ Employees []row }](s, s.token, "GET /v1/shifts?fresh=1&from="+date+"&to="+date, nil, 200)
 		return rota.Employees[0].Days[0].Planned.InsteadOf.String()
 	}
-	p.open(s.URL() + "/board/rota?week=" + on(0))
+	p := s.open("/board/rota?week="+on(0), s.token)
 	p.openShift("Anna", on(5))
 	p.enter("In return for a day off on", on(1))
 	p.sound()
@@ -54,24 +44,6 @@ func TestAnOwnerAcceptsRatesByTheCalendarAndPairsRestDays(t *testing.T) {
 	p.shiftShows("Anna", on(2), "Day off")
 	if got := pairedWith(on(6)); got != on(2) {
 		t.Errorf("Sunday is paired with %s, want Wednesday", got)
-	}
-}
-
-func TestTheGuideTurnsOnApproval(t *testing.T) {
-	t.Parallel()
-	c := newOctoberCompany(t, "approval", "Asia/Shanghai", "en-US")
-	p := c.manager
-	p.enter("Company name", "Approving")
-	p.enter("Time zone", "Asia/Shanghai")
-	p.hit("Next")
-	p.enter("Country", "CN")
-	p.enter("Does overtime need approval?", "approved")
-	p.hit("Next")
-	p.hit("Finish setup")
-	p.sees("You’re ready")
-	versions := apitest.Stored[attendance.Settings](c.Shop, "settings")
-	if last := versions[len(versions)-1]; last.OutsideShift == nil || !last.OutsideShift.StandardDay || !last.RatesByCalendar {
-		t.Errorf("the guide has stored %+v", last)
 	}
 }
 

@@ -36,7 +36,7 @@ func TestANewShopSeesFewSettings(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "olga")
 	p := s.openAsOwner()
-	presets := api[struct{ Presets []struct{ Preset string } }](s, s.token, "GET /v1/presets?all=1", nil, 200).Presets
+	presets := api[struct{ Presets []struct{ Preset string } }](s, s.token, "GET /v1/presets", nil, 200).Presets
 	for _, one := range presets {
 		api[object](s, s.TokenOf("operator", "root"), "PUT /v1/company", object{"preset": one.Preset}, 200)
 		p.open(s.URL() + "/board/settings/rules")

@@ -33,6 +33,7 @@ func (f factory) setUp() {
 	p.enter("Time zone", f.zone.String())
 	p.hit("Next")
 	p.enter("Country", "NL")
+	p.answerTheGuide("paid", "paid")
 	p.hit("Next")
 	p.hit("Import a spreadsheet")
 	p.dropFile(`Employee ID,Name,Team,Hired

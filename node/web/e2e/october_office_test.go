@@ -44,6 +44,7 @@ func (o shanghaiOffice) setUp() {
 	p.enter("时区", o.zone.String())
 	p.hit("下一步")
 	p.enter("国家或地区", "CN")
+	p.answerTheGuide("deducted", "paid")
 	p.hit("下一步")
 	p.hit("导入表格")
 	o.drop("工号,姓名,部门,入职日期",

@@ -11,48 +11,50 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/api/apitest"
-	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/summary"
 )
 
-// presetMonth is a company that accepts every default of the guide, and then works an ordinary month.
+// presetMonth is a company that takes what the guide offers, and then works an ordinary month.
 type presetMonth struct {
-	preset, zone, country, region string
-	// workday is the clock-ins and clock-outs of a weekday, which fit the pattern that the form proposes.
+	// workday is the clock-ins and clock-outs of a weekday, a few minutes off the pattern that the form proposes.
 	workday []string
+	// hours is what that day pays.
+	hours float64
 	// longTuesday is how many hours Ann stays longer on the month's second Tuesday.
 	longTuesday int
 	// saturday says that everyone also works the month's second Saturday.
 	saturday bool
-	// want returns somebody's overtime hours by multiplier, as the law has them.
-	want func(employee string) map[string]float64
+	// want has people's overtime hours by multiplier, as the law has them.
+	want map[string]map[string]float64
+	// approved is the time that a manager must approve, and minutes has the hours that this adds to each person's ordinary days.
+	approved string
+	minutes  map[string]float64
 }
 
 func TestEachPresetIsRightWithTheDefaults(t *testing.T) {
 	t.Parallel()
-	withLunch := []string{"09:00-12:30", "13:00-17:00"} // 7.5 hours, and 37.5 in a week
-	forAnn := func(rates map[string]float64) func(string) map[string]float64 {
-		return func(employee string) map[string]float64 { return map[string]map[string]float64{"ann": rates}[employee] }
+	withLunch := []string{"08:56-12:28", "13:01-17:05"} // 7.6 hours, and 38 in a week
+	months := map[string]presetMonth{
+		// 29 CFR 778.101: the hours over 40 in a workweek. Ann has 38 + 3.
+		"us-federal": {workday: withLunch, hours: 7.6, longTuesday: 3, want: map[string]map[string]float64{"ann": {"1.5": 1}}},
+		// Labor Code § 510: the hours over 8 in a day. Ann has 7.6 + 2.
+		"california": {workday: withLunch, hours: 7.6, longTuesday: 2, want: map[string]map[string]float64{"ann": {"1.5": 1.6}}},
+		// The law sets no overtime pay. Nobody punches lunch, which is deducted for Bob too, who has no pattern.
+		"germany": {workday: []string{"08:56-18:02"}, hours: 8.1},
+		// Labour Law article 44: 150% beyond 8 hours on a working day, and 200% on a rest day. Nobody punches lunch. The 12 minutes around
+		// the shift pay nothing, except on the three days that a manager approves whole.
+		"china": {
+			workday: []string{"08:52-18:04"}, hours: 8, longTuesday: 2, saturday: true,
+			approved: "18:36", minutes: map[string]float64{"ann": 0.4, "bob": 0.2},
+			want: map[string]map[string]float64{"ann": {"1.5": 2.2, "2": 8.2}, "bob": {"2": 8.2}},
+		},
 	}
-	months := []presetMonth{
-		// 29 CFR 778.101: the hours over 40 in a workweek. Ann has 37.5 + 3.
-		{preset: "us-federal", zone: "America/New_York", country: "US", workday: withLunch, longTuesday: 3, want: forAnn(map[string]float64{"1.5": 0.5})},
-		// Labor Code § 510: the hours over 8 in a day. Ann has 7.5 + 2.
-		{preset: "california", zone: "America/Los_Angeles", country: "US", workday: withLunch, longTuesday: 2, want: forAnn(map[string]float64{"1.5": 1.5})},
-		// ArbZG §§ 3 and 4: up to 9 hours with half an hour's break are lawful, and the law sets no overtime pay.
-		{preset: "germany", zone: "Europe/Berlin", country: "DE", region: "DE-BE", workday: withLunch, longTuesday: 1, want: forAnn(nil)},
-		// Labour Law article 44: 150% beyond 8 hours on a working day, and 200% on a rest day. Nobody punches lunch.
-		{preset: "china", zone: "Asia/Shanghai", country: "CN", workday: []string{"09:00-18:00"}, longTuesday: 2, saturday: true, want: func(employee string) map[string]float64 {
-			return map[string]map[string]float64{"ann": {"1.5": 2, "2": 8}, "bob": {"2": 8}}[employee]
-		}},
-	}
-	if len(months) != len(settings.Presets())-1 {
-		t.Errorf("%d presets are tried, want all but the one without rules", len(months))
-	}
-	for _, m := range months {
-		t.Run(m.preset, func(t *testing.T) {
+	for _, place := range presetPlaces {
+		t.Run(place.preset, func(t *testing.T) {
 			t.Parallel()
-			m.work(newOctoberCompany(t, strings.ReplaceAll(m.preset, "-", ""), m.zone, "en-US"))
+			c := newOctoberCompany(t, strings.ReplaceAll(place.preset, "-", ""), place.zone, "en-US")
+			place.followGuide(c)
+			months[place.preset].work(c)
 		})
 	}
 }
@@ -60,7 +62,9 @@ func TestEachPresetIsRightWithTheDefaults(t *testing.T) {
 func (m presetMonth) work(c *octoberCompany) {
 	first := latestMarchOrAugust(time.Now())
 	day := first.Format(time.DateOnly)
-	m.followGuide(c, day)
+	api[object](c.shop, c.token, "POST /v1/roster/employees?rebuild=1", []object{
+		{"employee": "ann", "name": "Ann", "active_from": day}, {"employee": "bob", "name": "Bob", "active_from": day},
+	}, 200)
 	p := c.manager
 
 	// Ann gets the pattern that the form proposes. Bob has none.
@@ -81,6 +85,12 @@ func (m presetMonth) work(c *octoberCompany) {
 
 	dates := fmt.Sprintf("from=%s&to=%s", day, first.AddDate(0, 1, -1).Format(time.DateOnly))
 	c.settledHours(dates)
+	if m.approved != "" {
+		c.goTo("/requests?" + dates)
+		p.hit("Decide all")
+		p.submit("Approve " + m.approved)
+		c.settledHours(dates)
+	}
 	m.wantNoException(c, dates)
 	c.goTo("/payrun/" + day)
 	export := p.download("Download CSV")
@@ -89,9 +99,9 @@ func (m presetMonth) work(c *octoberCompany) {
 		c.t.Fatalf("the export has %d people, want 2: %s", len(rows), export)
 	}
 	for _, row := range rows {
-		regular := worked[row["employee"]]
+		regular := worked[row["employee"]] + m.minutes[row["employee"]]
 		want := map[string]string{}
-		for multiplier, hours := range m.want(row["employee"]) {
+		for multiplier, hours := range m.want[row["employee"]] {
 			want["overtime_hours:"+multiplier] = fmt.Sprintf("%.2f", hours)
 			regular -= hours
 		}
@@ -113,30 +123,6 @@ func latestMarchOrAugust(now time.Time) time.Time {
 		first = first.AddDate(0, -1, 0)
 	}
 	return first
-}
-
-func (m presetMonth) followGuide(c *octoberCompany, firstDay string) {
-	p := c.manager
-	p.enter("Company name", "Defaults")
-	p.enter("Time zone", m.zone)
-	p.hit("Next")
-	p.enter("Country", m.country)
-	if m.region != "" {
-		p.enter("State or region", m.region)
-	}
-	if m.preset == "california" {
-		p.enter("Break and overtime rules", m.preset) // The guide does not ask for the state.
-	}
-	preset, err := settings.FindPreset(m.preset)
-	c.must(err)
-	p.sees(preset.LeavesOut[0])
-	p.sees("Does overtime need approval?")
-	p.hit("Next")
-	p.hit("Finish setup")
-	p.sees("You’re ready")
-	api[object](c.shop, c.token, "POST /v1/roster/employees?rebuild=1", []object{
-		{"employee": "ann", "name": "Ann", "active_from": firstDay}, {"employee": "bob", "name": "Bob", "active_from": firstDay},
-	}, 200)
 }
 
 func (c *octoberCompany) closedDates() map[string]bool {
@@ -170,7 +156,7 @@ func (m presetMonth) timecards(first time.Time, closed map[string]bool) (lines [
 				}
 				lines = append(lines, strings.Join([]string{employee, date.Format(time.DateOnly), in, out}, ","))
 			}
-			worked[employee] += map[int]float64{1: 8, 2: 7.5}[len(m.workday)] + float64(longer)
+			worked[employee] += m.hours + float64(longer)
 		}
 	}
 	return lines, worked

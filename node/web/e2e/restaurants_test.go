@@ -65,6 +65,8 @@ func (r *restaurants) setUp() {
 	p.enter("Time zone", restaurantZones["soho"])
 	p.hit("Next")
 	p.enter("Country", "US")
+	p.enter("Which state are you in?", "US-NY")
+	p.answerTheGuide("paid", "paid")
 	p.enter("Do you open on public holidays?", "open")
 	p.await(`document.querySelector("[name=preset]").value === "us-federal"`)
 	p.hit("Next")

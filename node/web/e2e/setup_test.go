@@ -124,9 +124,10 @@ func followGuide(p *tab, zone string) {
 	p.enter("Time zone", zone)
 	step("Next")
 	p.enter("Country", "AU")
-	p.await(`document.querySelector("select:invalid")`) // no state is assumed
+	p.await(`document.querySelector("[name=state]:invalid")`) // no state is assumed
 	p.enter("Country", "DE")
-	p.enter("State or region", "DE-BE")
+	p.enter("Which state are you in?", "DE-BE")
+	p.answerTheGuide("paid", "paid")
 	p.enter("Do you open on public holidays?", "open")
 	p.picture("setup")
 	step("Next")

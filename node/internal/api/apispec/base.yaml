@@ -908,6 +908,8 @@ components:
         calendar: {type: string}
         pay: {$ref: "#/components/schemas/PayRules"}
         limits: {$ref: "#/components/schemas/Limits"}
+        deduct_lunch: {type: boolean, description: "If present, it and `usual_lunch` replace both of the company's."}
+        usual_lunch: {$ref: "#/components/schemas/Lunch"}
         kiosks: {type: array, maxItems: 100, description: The sources that stand there., items: {type: string}}
         clock_in:
           type: string

@@ -21,7 +21,7 @@ paths:
       tags: [Company]
       summary: Change the company's profile
       description: |
-        Members that are left out stay as they are. `zone`, `week_start`, `preset`, `self_approval` and `workplace` change the settings from today on,
+        Members that are left out stay as they are. Those that belong to the settings apply from `from`, by default from today on,
         or from the start if there is no punch before today. The zone in receipts changes only by an operator's command.
         For managers of the company and operators.
       parameters:
@@ -71,11 +71,6 @@ paths:
       summary: Starting values for pay rules
       description: |
         For managers, `payroll` and operators.
-      parameters:
-        - name: all
-          in: query
-          description: 1 also lists the presets with overtime by kind of day, such as `china`.
-          schema: {type: integer, enum: [1]}
       responses:
         "200":
           description: The presets.
@@ -304,6 +299,11 @@ components:
         longest_session_minutes: {type: integer}
         outside_shift: {type: boolean, description: Some version of the settings lets time outside the shift wait for approval.}
         costs: {type: boolean, description: "The company has wage rates, and the caller may see `/v1/costs`."}
+        questions: {$ref: "#/components/schemas/OpenQuestions"}
+        confirmed:
+          type: array
+          items: {type: string}
+          description: The questions that the company has answered by leaving its rules as they are.
         features:
           type: array
           items: {type: string}
@@ -321,6 +321,13 @@ components:
         country: {type: string, description: "An ISO 3166 code, such as `DE` or `DE-BE`."}
         setup_done: {type: boolean, description: "Until it is set, true if the company has employees or punches."}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}
+    OpenQuestions:
+      type: array
+      items: {type: string}
+      description: |
+        The choices for which no default is right for everyone, and which the company has not made. Recorded time is paid meanwhile.
+        `PUT /v1/company` answers `state` with a `country` such as `US-CA` or `DE-BY`, `rules` and `state_rules` with `preset`, `lunch` with
+        `deduct_lunch`, and `outside_shift` with `approve_overtime`. Nothing is asked while an upgrade is not final.
     PayPeriod:
       type: object
       required: [rhythm]
@@ -338,19 +345,28 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         zone: {type: string}
         week_start: {$ref: "#/components/schemas/Weekday"}
-        preset: {type: string, description: "Replaces breaks, the deduction of lunches, overtime and limits by those of a preset."}
-        rates_by_calendar:
-          type: boolean
-          description: Changes that setting. Send it with `preset` to get the preset's `calendar_tiers` too.
+        from: {type: string, format: date, description: The first date of the changes to the settings. A past date recalculates the days since then.}
+        preset:
+          type: string
+          description: Replaces breaks, the deduction of lunches, overtime and limits by those of a preset. `keep` confirms the present rules.
+        rates_by_calendar: {type: boolean, description: "Changes that setting, which is on in a new company."}
+        deduct_lunch: {type: boolean, description: "Changes that setting, after `preset`. With `false`, the usual lunch is removed too."}
+        usual_lunch: {$ref: "#/components/schemas/Lunch"}
         approve_overtime: {type: boolean, description: "Turns the setting `outside_shift` on with the usual options, or off."}
-        country: {type: string, description: "An ISO 3166 code, or empty for none. It adds no holidays."}
+        country:
+          type: string
+          description: |
+            An ISO 3166 code, or empty for none. A company without pay rules gets that place's preset, unless `preset` is sent. One without
+            a calendar gets its holidays from last year on, unless `holidays` is false. A state replaces the federal rules or the national
+            holidays that the company had for want of one.
+        holidays: {type: boolean, description: "With `false`, `country` adds no holidays."}
         open_on_holidays: {type: boolean, description: Holidays do not cancel the shifts of work patterns.}
         self_approval: {type: boolean, description: "If the company has an owner, only owners and operators may change it."}
         workplace:
           allOf: [{$ref: "#/components/schemas/Workplace"}]
           description: |
-            All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay` and
-            `limits`. Once the company has a punch, an entry can only be retired.
+            All sites and jobs, in full as the settings have them. A site may also have `preset`, which gives it that preset's `pay`,
+            `limits` and rule for lunch. Once the company has a punch, an entry can only be retired.
         setup_done: {type: boolean}
         sign_off: {type: boolean, description: "Managers sign off each pay run. If the company has an owner, only owners and operators may change it."}
         pay_period: {$ref: "#/components/schemas/PayPeriod"}
@@ -363,19 +379,16 @@ components:
           type: string
           enum: [observed, actual, both]
           description: Which day counts when a holiday has a substitute day. The default is `observed`, the substitute.
-        last_year: {type: boolean, description: Also adds the holidays of the year before this one.}
-        rest_days:
+        last_year:
           type: boolean
-          description: |
-            For China, stores swapped rest days and substitute days with their own parts. That is the default. With `false`
-            they are paid as holidays.
+          description: Also adds the holidays of the year before this one. That is the default for a company without a calendar that has never closed a run.
+        year: {type: integer, description: Adds only this year.}
     AddedHolidays:
       type: object
       required: [calendar, added]
       properties:
         calendar: {type: string}
         added: {type: integer}
-        warning: {type: string, description: "`rest_days_are_paid` if the list has swapped rest days, and `rest_days` is false."}
         missing_years:
           type: array
           description: The years for which nothing was added, because the country's list does not have them.
@@ -528,14 +541,22 @@ components:
               usual_lunch: {$ref: "#/components/schemas/Lunch"}
               overtime_bank: {$ref: "#/components/schemas/OvertimeBank"}
               overtime_bank_warning: {type: string, description: "Why a company should bank no overtime, or no more than `overtime_bank` offers. Applying the preset turns no bank on."}
-              calendar_tiers:
-                type: array
-                description: Further overtime tiers for a company with `rates_by_calendar`.
-                items: {$ref: "#/components/schemas/OvertimeTier"}
+              place: {type: string, description: The country or state whose companies get this preset by default.}
+              rates_by_calendar: {type: boolean, description: The preset turns that setting on.}
     Countries:
       type: object
       required: [countries]
       properties:
+        states:
+          type: array
+          description: The states and territories of the United States, which all have the holidays of `US`.
+          items:
+            type: object
+            required: [code, name]
+            properties:
+              code: {type: string}
+              name: {type: string}
+              own_overtime: {type: boolean, description: The state's law pays overtime that no preset has.}
         countries:
           type: array
           items:

@@ -184,6 +184,20 @@ components:
         implausible: {$ref: "#/components/schemas/PayRunItems"}
         no_shows: {$ref: "#/components/schemas/PayRunItems"}
         unapproved_time: {$ref: "#/components/schemas/PayRunItems"}
+        legal_limits: {$ref: "#/components/schemas/PayRunItems"}
+        unknown_people: {$ref: "#/components/schemas/PayRunItems"}
+        questions: {$ref: "#/components/schemas/OpenQuestions"}
+        missing_holidays:
+          type: array
+          description: The calendars of the company and its sites that have no date in the year in which the run ends.
+          items:
+            type: object
+            required: [calendar, year]
+            properties:
+              calendar: {type: string}
+              year: {type: integer}
+              site: {type: string}
+              country: {type: string, description: "Present if `POST /v1/company/holidays` can add that year."}
         off_site: {$ref: "#/components/schemas/PayRunItems"}
         unknown_job: {$ref: "#/components/schemas/PayRunItems"}
         unassigned_job: {$ref: "#/components/schemas/PayRunItems"}

@@ -48,8 +48,8 @@ func TestCompanyIsSetUpByAPI(t *testing.T) {
 	add := func(query, country string) int {
 		return Call[struct{ Added int }](s, s.Token, "POST /v1/company/holidays"+query, object{"country": country}, 200).Added
 	}
-	if got := []int{add("?impact=1", "DE"), add("", "DE"), add("", "DE")}; !slices.Equal(got, []int{27, 27, 0}) {
-		t.Errorf("a preview and two requests add %v holidays, want three years of nine, once", got)
+	if got := []int{add("?impact=1", "DE"), add("", "DE"), add("", "DE")}; !slices.Equal(got, []int{36, 36, 0}) {
+		t.Errorf("a preview and two requests add %v holidays, want four years of nine, once", got)
 	}
 	both := Call[struct{ Added int }](s, s.Token, "POST /v1/company/holidays?impact=1", object{"country": "US", "dates": "both"}, 200).Added
 	if observed := add("?impact=1", "US"); both <= observed {

@@ -94,15 +94,6 @@ func (f festival) isStatutory(date time.Time) bool {
 	return strings.Contains(f.statutory, date.Format("01-02"))
 }
 
-// AsHolidays returns the days with every day off as a holiday.
-func AsHolidays(days []Day) []Day {
-	days = slices.Clone(days)
-	for i := range days {
-		days[i].DayOff = ""
-	}
-	return days
-}
-
 // SpecialDays returns the dates of an announced list that are not plain holidays, with their parts. A page compares them with a
 // company's calendar, to find the days off that it has stored as holidays.
 func (p Place) SpecialDays() map[string]attendance.Part {
@@ -115,4 +106,28 @@ func (p Place) SpecialDays() map[string]attendance.Part {
 		}
 	}
 	return parts
+}
+
+// PaidRestDays returns the swapped rest days and substitute days that China's calendars list as plain holidays, with their right
+// parts. A calendar is taken for China's if it has National Day and one of China's make-up working days.
+func PaidRestDays(stored []attendance.Holiday) (corrected []attendance.Holiday) {
+	parts := Place{Code: "CN"}.SpecialDays()
+	hasNationalDay := make(map[string]bool)
+	hasMakeUpDay := make(map[string]bool)
+	for _, h := range stored {
+		if strings.HasSuffix(h.Date.String(), "-10-01") {
+			hasNationalDay[h.Calendar] = true
+		}
+		if strings.HasPrefix(string(h.Part), "as_") && parts[h.Date.String()] == attendance.AsFriday {
+			hasMakeUpDay[h.Calendar] = true
+		}
+	}
+	for _, h := range stored {
+		part, isSpecial := parts[h.Date.String()]
+		if isSpecial && part != attendance.AsFriday && h.Part == attendance.Full && hasNationalDay[h.Calendar] && hasMakeUpDay[h.Calendar] {
+			h.Part = part
+			corrected = append(corrected, h)
+		}
+	}
+	return corrected
 }

@@ -58,6 +58,14 @@ func Subdivisions(country string) (codes []string) {
 	return codes
 }
 
+// Lookup returns the place that has exactly this code.
+func Lookup(code string) (place Place, found bool) {
+	if i := slices.IndexFunc(places, func(p Place) bool { return p.Code == code }); i >= 0 {
+		return places[i], true
+	}
+	return Place{}, false
+}
+
 // Find returns the place of a code in any case. It never falls back from a subdivision to its country, which would lose
 // holidays silently.
 func Find(code string) (Place, error) {

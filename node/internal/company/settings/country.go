@@ -17,14 +17,17 @@ const countryYears = 3
 type List struct {
 	holidays.Place
 	Dates holidays.Dates
-	// RestDays tells swapped rest days and substitute days from holidays.
-	RestDays bool
 	// LastYear is for a company that starts early in a year, and brings along the hours of the year before.
 	LastYear bool
+	// Year, unless it is zero, is the only year.
+	Year int
 }
 
 // years returns the years that a list covers.
 func (l List) years(today attendance.Date) (first, last int) {
+	if l.Year != 0 {
+		return l.Year, l.Year
+	}
 	first = today.Time().Year()
 	last = first + countryYears - 1
 	if l.LastYear {
@@ -112,9 +115,6 @@ func (d *Draft) addDays(set *attendance.RuleSet, calendar string, list List, tod
 		if err != nil {
 			return err
 		}
-		if !list.RestDays {
-			days = holidays.AsHolidays(days)
-		}
 		for _, day := range days {
 			h := attendance.Holiday{Calendar: calendar, Name: day.Name, Part: day.Part()}
 			if h.Date, err = attendance.ParseDate(day.Date); err != nil {
@@ -126,4 +126,66 @@ func (d *Draft) addDays(set *attendance.RuleSet, calendar string, list List, tod
 		}
 	}
 	return nil
+}
+
+// keepOwnDays carries a company's edits of its national calendar over to the state's, whose days the draft adds. The days that the
+// company has added or changed are copied, and the national holidays that it has removed are left out.
+func (d *Draft) keepOwnDays(set *attendance.RuleSet, national, state string) {
+	var own []roster.Holiday
+	years := make(map[int]bool)
+	for _, h := range set.Holidays {
+		if h.Calendar == national {
+			h.Calendar = state
+			own = append(own, roster.Holiday{Holiday: h})
+			years[h.Date.Time().Year()] = true
+		}
+	}
+	country, _ := holidays.Lookup(national) // a country without a national list has no days to leave out
+	var removed []string
+	for year := range years {
+		days, _ := country.Days(year, holidays.Observed) // nor has a year outside its list
+		for _, day := range days {
+			if day.Skipped == "" {
+				removed = append(removed, day.Date)
+			}
+		}
+	}
+	d.Holidays = slices.DeleteFunc(d.Holidays, func(h roster.Holiday) bool { return slices.Contains(removed, h.Date.String()) })
+	d.Holidays = overlay(d.Holidays, own, nil, func(h roster.Holiday) key { return key{h.Calendar, h.Date} })
+}
+
+// Lapse is a year in which a calendar that is in use has no date.
+type Lapse struct {
+	Calendar string `json:"calendar"`
+	Year     int    `json:"year"`
+	Site     string `json:"site,omitempty"`
+	// Country is the place whose list can fill the year, if the calendar is named after one.
+	Country string `json:"country,omitempty"`
+}
+
+// Lapses returns the calendars of a company and its sites that have holidays, but none in the year of a date.
+func Lapses(s *attendance.Settings, days []attendance.Holiday, date attendance.Date) (lapses []Lapse) {
+	year := date.Time().Year()
+	covers := make(map[string]bool)
+	for _, h := range days {
+		covers[h.Calendar] = covers[h.Calendar] || h.Date.Time().Year() == year
+	}
+	check := func(calendar, site string) {
+		if covered, hasDays := covers[calendar]; covered || !hasDays {
+			return
+		}
+		covers[calendar] = true // so that it is listed once
+		lapse := Lapse{Calendar: calendar, Year: year, Site: site}
+		if place, err := holidays.Find(calendar); err == nil && !place.Lacks(year) {
+			lapse.Country = place.Code
+		}
+		lapses = append(lapses, lapse)
+	}
+	check(s.Calendar, "")
+	for _, site := range cmp.Or(s.Workplace, &attendance.Workplace{}).Sites {
+		if !site.Retired {
+			check(site.Calendar, site.ID)
+		}
+	}
+	return lapses
 }

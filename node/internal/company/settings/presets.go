@@ -14,6 +14,7 @@ import (
 type Preset struct {
 	Name      string              `json:"preset"`
 	Title     string              `json:"title"`
+	Place     string              `json:"place,omitempty"` // the country or state whose companies get it by default
 	Follows   []string            `json:"follows"`
 	LeavesOut []string            `json:"leaves_out"`
 	Pay       attendance.PayRules `json:"pay"`
@@ -22,8 +23,8 @@ type Preset struct {
 	DeductLunch *bool `json:"deduct_lunch,omitzero"`
 	// UsualLunch goes with DeductLunch, for a company that has no usual lunch of its own.
 	UsualLunch *attendance.Lunch `json:"usual_lunch,omitzero"`
-	// CalendarTiers are added to Pay under Settings.RatesByCalendar.
-	CalendarTiers []attendance.OvertimeTier `json:"calendar_tiers,omitempty"`
+	// RatesByCalendar says that the preset needs that setting. Other presets leave it as it is.
+	RatesByCalendar bool `json:"rates_by_calendar,omitzero"`
 	// OvertimeBank is the time off in place of pay that the law allows. A company chooses it separately, so Apply does not set it.
 	OvertimeBank *attendance.OvertimeBank `json:"overtime_bank,omitzero"`
 	// BankWarning says why a company under this law should not bank overtime, or no more than OvertimeBank does.
@@ -47,13 +48,6 @@ func (p *Preset) ExceedsBank(pay *attendance.PayRules) bool {
 	return bank.WorkingDays != nil || bank.Holidays != nil || (bank.RestDays != nil && p.OvertimeBank == nil)
 }
 
-// IsNew reports whether the preset has overtime by kind of day. The API lists such presets only on request.
-func (p *Preset) IsNew() bool {
-	return slices.ContainsFunc(p.Pay.OvertimeTiers, func(tier attendance.OvertimeTier) bool {
-		return tier.Basis == attendance.OnRestDays || tier.Basis == attendance.OnHolidays
-	})
-}
-
 // FindPreset returns the preset with a name, in any case.
 func FindPreset(name string) (Preset, error) {
 	var names []string
@@ -66,20 +60,23 @@ func FindPreset(name string) (Preset, error) {
 	return Preset{}, punch.InvalidField("preset", "must be one of %s, is %.64q", strings.Join(names, ", "), name)
 }
 
+// presetOf returns the preset of a state, or else that of its country.
+func presetOf(place string) (preset Preset, found bool) {
+	all := Presets()
+	for _, code := range []string{place, countryOf(place)} {
+		if i := slices.IndexFunc(all, func(p Preset) bool { return p.Place == code }); i >= 0 && code != "" {
+			return all[i], true
+		}
+	}
+	return Preset{}, false
+}
+
 // Apply returns s with the preset's breaks, lunches, overtime and limits. Every other pay rule, such as rounding and premiums,
 // is the company's own choice under each of these laws, so it is kept.
 func (p Preset) Apply(s attendance.Settings) attendance.Settings {
-	var pay attendance.PayRules
-	if s.Pay != nil {
-		pay = *s.Pay
-	}
-	pay.Breaks = p.Pay.Breaks
-	pay.BreakRules = p.Pay.BreakRules
-	pay.Overtime = p.Pay.Overtime
-	pay.OvertimeTiers = p.Pay.OvertimeTiers
-	if s.RatesByCalendar {
-		pay.OvertimeTiers = slices.Concat(p.Pay.OvertimeTiers, p.CalendarTiers)
-	}
+	s.Pay = p.applyToPay(s.Pay)
+	s.Limits = p.Limits
+	s.RatesByCalendar = s.RatesByCalendar || p.RatesByCalendar
 	if p.DeductLunch != nil {
 		s.DeductLunch = *p.DeductLunch
 		s.UsualLunch = cmp.Or(s.UsualLunch, p.UsualLunch)
@@ -87,12 +84,40 @@ func (p Preset) Apply(s attendance.Settings) attendance.Settings {
 			s.UsualLunch = nil
 		}
 	}
-	s.Pay = &pay
-	s.Limits = p.Limits
-	if reflect.ValueOf(pay).IsZero() {
-		s.Pay = nil
-	}
 	return s
+}
+
+// ApplyToSite returns a site whose people are paid as they would be if their company had the preset. Where that gives the company's
+// rule for lunch, the site goes on following the company.
+func (p Preset) ApplyToSite(site attendance.Site, company *attendance.Settings) attendance.Site {
+	rules := p.Apply(attendance.Settings{Pay: site.Pay, DeductLunch: company.DeductLunch, UsualLunch: company.UsualLunch})
+	// Pay must not be nil, because that would make the site inherit the company's pay rules.
+	site.Pay = cmp.Or(rules.Pay, new(attendance.PayRules))
+	site.Limits = &rules.Limits
+	site.DeductLunch = nil
+	site.UsualLunch = nil
+	if rules.DeductLunch != company.DeductLunch || rules.UsualLunch != company.UsualLunch {
+		site.DeductLunch = &rules.DeductLunch
+		site.UsualLunch = rules.UsualLunch
+	}
+	return site
+}
+
+func (p Preset) applyToPay(own *attendance.PayRules) *attendance.PayRules {
+	pay := *cmp.Or(own, &attendance.PayRules{})
+	pay.Breaks = p.Pay.Breaks
+	pay.BreakRules = p.Pay.BreakRules
+	pay.Overtime = p.Pay.Overtime
+	pay.OvertimeTiers = p.Pay.OvertimeTiers
+	if reflect.ValueOf(pay).IsZero() {
+		return nil
+	}
+	return &pay
+}
+
+// isFollowedBy reports whether settings have the preset's breaks and overtime unchanged.
+func (p Preset) isFollowedBy(s *attendance.Settings) bool {
+	return reflect.DeepEqual(p.applyToPay(s.Pay), s.Pay)
 }
 
 const federalBankWarning = "29 U.S.C. § 207(o) allows time off in place of overtime pay only at public agencies, at 1.5 hours or more for each hour. " +
@@ -100,7 +125,7 @@ const federalBankWarning = "29 U.S.C. § 207(o) allows time off in place of over
 
 func usFederal() Preset {
 	return Preset{
-		Name: "us-federal", Title: "United States (federal)", DeductLunch: new(false), BankWarning: federalBankWarning,
+		Name: "us-federal", Place: "US", Title: "United States (federal)", DeductLunch: new(false), BankWarning: federalBankWarning,
 		Follows: []string{
 			"29 CFR 778.101 and 778.104: time and a half after 40 hours in a workweek",
 			"29 CFR 785.18: rest breaks of up to 20 minutes are paid",
@@ -108,7 +133,7 @@ func usFederal() Preset {
 		LeavesOut: []string{
 			"state law, exempt employees and minors",
 			"the work periods of hospitals, police and fire services",
-			"cutting a night shift where the workweek ends (set work_date to split)",
+			"cutting a night shift where the workweek ends",
 		},
 		Pay: attendance.PayRules{
 			BreakRules:    &attendance.BreakRules{PaidUpToMinutes: 20},
@@ -119,7 +144,7 @@ func usFederal() Preset {
 
 func california() Preset {
 	return Preset{
-		Name: "california", Title: "California", DeductLunch: new(false),
+		Name: "california", Place: "US-CA", Title: "California", DeductLunch: new(false),
 		BankWarning: federalBankWarning + " Labor Code § 204.3 does not lift that, and itself needs a written agreement and a limit of 240 hours.",
 		Follows: []string{
 			"Labor Code § 510: time and a half after 8 hours a day, after 40 a week and on the seventh day; " +
@@ -131,7 +156,7 @@ func california() Preset {
 		LeavesOut: []string{
 			"the extra hour of pay for a missed break, meal waivers, the timing and number of meal breaks, and missed rest breaks",
 			"alternative workweeks, collective agreements, exempt employees and minors",
-			"cutting a night shift where the workday ends (set work_date to split)",
+			"cutting a night shift where the workday ends",
 		},
 		Pay: attendance.PayRules{
 			Breaks:     []attendance.Break{{AfterMinutes: 5 * hour, Minutes: 30}, {AfterMinutes: 10 * hour, Minutes: 60}},
@@ -149,14 +174,14 @@ func california() Preset {
 
 func germany() Preset {
 	return Preset{
-		Name: "germany", Title: "Germany", DeductLunch: new(false),
+		Name: "germany", Place: "DE", Title: "Germany", DeductLunch: new(false),
 		Follows: []string{
 			"ArbZG § 3: more than 10 hours a day or 48 a week is marked",
 			"ArbZG § 4: breaks of 30 minutes after 6 hours and 45 after 9, in parts of at least 15, and at most 6 hours without one",
 			"ArbZG § 5: less than 11 hours of rest is marked",
 		},
 		LeavesOut: []string{
-			"deducting a break that was not recorded: the day is marked instead (set deduct)",
+			"deducting a break that was not recorded: the day is marked instead",
 			"averaging over six months, night and Sunday work, collective agreements and minors",
 			"overtime pay, which contracts decide",
 		},
@@ -170,7 +195,7 @@ func germany() Preset {
 
 func china() Preset {
 	return Preset{
-		Name: "china", Title: "China", DeductLunch: new(true), UsualLunch: &attendance.Lunch{Start: 12 * hour, End: 13 * hour},
+		Name: "china", Place: "CN", Title: "China", DeductLunch: new(true), UsualLunch: &attendance.Lunch{Start: 12 * hour, End: 13 * hour},
 		Follows: []string{
 			"Labour Law articles 36 and 44: 1.5 times after 8 hours on a working day, twice on a rest day, and three times on a statutory holiday",
 			"State Council Decree 174, article 3: work beyond 40 hours a week falls on a rest day, and is paid twice",
@@ -187,11 +212,12 @@ func china() Preset {
 				{Basis: attendance.PerDay, AfterMinutes: 8 * hour, Multiplier: 1.5},
 				{Basis: attendance.OnRestDays, Multiplier: 2},
 				{Basis: attendance.OnHolidays, Multiplier: 3},
+				{Basis: attendance.PerStandardWeek, AfterMinutes: 40 * hour, Multiplier: 2},
 			},
 		},
-		OvertimeBank:  &attendance.OvertimeBank{Months: 6, RestDays: &attendance.BankRule{Ratio: 1}},
-		BankWarning:   "Labour Law article 44 allows time off in place of pay only for a rest day. Overtime on a working day or on a statutory holiday must be paid.",
-		CalendarTiers: []attendance.OvertimeTier{{Basis: attendance.PerStandardWeek, AfterMinutes: 40 * hour, Multiplier: 2}},
-		Limits:        attendance.Limits{DayMinutes: 11 * hour},
+		OvertimeBank:    &attendance.OvertimeBank{Months: 6, RestDays: &attendance.BankRule{Ratio: 1}},
+		BankWarning:     "Labour Law article 44 allows time off in place of pay only for a rest day. Overtime on a working day or on a statutory holiday must be paid.",
+		RatesByCalendar: true,
+		Limits:          attendance.Limits{DayMinutes: 11 * hour},
 	}
 }

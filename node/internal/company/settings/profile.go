@@ -18,6 +18,8 @@ type Profile struct {
 	Rota      RotaOptions `json:"rota,omitzero"`
 	// SignOff is nil until the company first turns it on. False therefore says that closed runs may still have sign-offs.
 	SignOff *bool `json:"sign_off,omitzero"`
+	// Confirmed lists the questions that the company has answered by leaving its rules as they are.
+	Confirmed []Question `json:"confirmed,omitempty"`
 }
 
 // SignsOff reports whether managers sign off their people's hours for each pay run.
@@ -48,6 +50,8 @@ type ProfilePatch struct {
 	SetupDone *bool      `json:"setup_done,omitzero"`
 	PayPeriod *PayPeriod `json:"pay_period,omitzero"`
 	SignOff   *bool      `json:"sign_off,omitzero"`
+	// Confirmed follows from Choices, and is not for callers to set.
+	Confirmed *[]Question `json:"confirmed,omitzero"`
 }
 
 const maxName = 200
@@ -59,6 +63,9 @@ func CheckCompanyName(name string) error {
 
 // Validate names the first member that cannot be stored.
 func (p ProfilePatch) Validate() error {
+	if p.Confirmed != nil {
+		return punch.InvalidField("confirmed", "cannot be set; answer a question with preset, deduct_lunch or approve_overtime")
+	}
 	if p.Name != nil {
 		if err := CheckCompanyName(*p.Name); err != nil {
 			return err

@@ -239,7 +239,7 @@ func (r *run) readPresets() {
 			Pay    payRules
 		}
 	}
-	r.call(r.manager, "GET /v1/presets?all=1", nil, &got)
+	r.call(r.manager, "GET /v1/presets", nil, &got)
 	r.presets = map[string]payRules{}
 	for _, p := range got.Presets {
 		r.presets[p.Preset] = p.Pay

@@ -10,7 +10,6 @@ import { describe } from "../lib/form";
 import { addDays, date, dateTime } from "../lib/format";
 import { Link } from "../lib/router";
 import { Card } from "../lib/ui";
-import { useAll } from "../settings/versions";
 import { isSigned, type SignOffs, useSignOffs } from "../signoff/data";
 import { SignOffButton } from "../signoff/panel";
 import { Teams } from "../signoff/teams";
@@ -24,6 +23,7 @@ import { Held, heldHeading } from "./held";
 import { LayoutQuestion } from "./layouts";
 import { Misplaced, misplacedHeading } from "./misplaced";
 import { OwnPay, ownPayHeading, ownPayToReview } from "./own-pay";
+import { lapseHeading, MissingHolidays, OpenQuestions, questionsHeading } from "./questions";
 import { t } from "./texts";
 
 type List = Schemas["PayRunChecklist"];
@@ -31,13 +31,25 @@ type Kind = "clocked_in" | "missing_punches" | "correction_requests" | "leave_re
 type Marked = (typeof marked)[number];
 
 /** These appear only if there is something to list. */
-const marked = ["implausible", "no_shows", "unapproved_time", "off_site", "unknown_job", "unassigned_job", "other_site_rules"] as const;
+const marked = [
+  "unknown_people",
+  "implausible",
+  "legal_limits",
+  "no_shows",
+  "unapproved_time",
+  "off_site",
+  "unknown_job",
+  "unassigned_job",
+  "other_site_rules",
+] as const;
 
 /** The timesheet's filter for each kind, unless that is "review". */
 const filters: Partial<Record<Kind | Marked, string>> = {
   clocked_in: "",
   missing_punches: "missing_punch",
   implausible: "any",
+  legal_limits: "legal_limit",
+  unknown_people: "",
   no_shows: "any",
   unapproved_time: "unapproved_time",
 };
@@ -84,6 +96,16 @@ function checksOf(list: List, zone: string, me?: string): Check[] {
   return checks;
 }
 
+/** These concern the rules by which the run's hours are calculated. */
+function ruleChecks({ questions, missing_holidays = [], run }: List): Check[] {
+  const checks = missing_holidays.map(
+    (lapse): Check => ({ key: `holidays ${lapse.calendar}`, text: lapseHeading(lapse), detail: <MissingHolidays {...lapse} /> }),
+  );
+  if (questions)
+    checks.unshift({ key: "questions", text: questionsHeading(questions), detail: <OpenQuestions open={questions} from={run.from} /> });
+  return checks;
+}
+
 /** These concern the payment, and cannot change the run's hours. */
 function paymentChecks({ unanswered, bank_debts, run }: List): Check[] {
   const checks: Check[] = (unanswered?.layouts ?? []).map((question) => ({
@@ -114,7 +136,7 @@ export function Checklist({ list }: { list: List }): VNode {
   const { zone, sign_off } = company;
   const signsOff = sign_off && list.run.state !== "upcoming";
   const signOffs = useSignOffs(signsOff ? { date: list.run.from } : undefined);
-  const checks = [...checksOf(list, zone, me), ...paymentChecks(list)];
+  const checks = [...checksOf(list, zone, me), ...ruleChecks(list), ...paymentChecks(list)];
   if (signsOff) checks.push({ key: "sign_off", ...signOffCheck(signOffs) });
   const openFirst = checks.toSorted((a, b) => Number(a.passed ?? false) - Number(b.passed ?? false));
   useEffect(() => {
@@ -205,14 +227,8 @@ function Days({ list, kind }: { list: List; kind: Kind | Marked }): VNode {
       </div>
       {!may.correct && <p class="soft">{t("ask_manager")}</p>}
       {kind === "implausible" && <p class="soft">{`${t("implausible_why")} ${t("may_stay")}`}</p>}
-      {kind === "no_shows" && <NoShowAdvice {...list.run} />}
+      {(kind === "no_shows" || kind === "legal_limits") && <p class="soft">{t("may_stay")}</p>}
+      {kind === "unknown_people" && <p class="soft">{t("unknown_why")}</p>}
     </>
   );
-}
-
-/** A country's holidays are added for three years from the current one, so in any other year a holiday looks like a no-show. */
-function NoShowAdvice({ from, to }: List["run"]): VNode {
-  const holidays = useAll("holidays").data ?? [];
-  const year = [from, to].map((day) => day.slice(0, 4)).find((one) => !holidays.some((holiday) => holiday.date.startsWith(one)));
-  return year && holidays.length ? <p class="notice wait">{t("no_holidays", { year })}</p> : <p class="soft">{t("may_stay")}</p>;
 }

@@ -253,12 +253,26 @@ export const t = texts({
     "قد يكون السبب يومًا طويلًا جدًا أو راحة غير كافية أو انصرافًا متأخرًا جدًا أو عملًا قبل أول يوم للموظف.",
     "原因可能是当天工时过长、休息不足、下班打卡过晚，或在入职日期之前有打卡。",
   ],
-  no_holidays: [
-    "Your calendar has no holidays in {year}. If one of these dates was a holiday, it is unpaid until you add it in Settings.",
-    "Ihr Kalender enthält keine Feiertage für {year}. War einer dieser Tage ein Feiertag, bleibt er unbezahlt, bis Sie ihn in den Einstellungen hinzufügen.",
-    "Tu calendario no tiene festivos en {year}. Si alguna de estas fechas fue festivo, no se paga hasta que lo añadas en Ajustes.",
-    "لا يحتوي تقويمك على عطلات في {year}. إن كان أحد هذه التواريخ عطلة فلن يُدفع حتى تضيفه في الإعدادات.",
-    "日历中没有 {year} 年的节假日。如果其中某天是节假日，须在设置中添加后才会计薪。",
+  legal_limits: [
+    "1 day breaks a legal limit or lacks a break|{n} days break a legal limit or lack a break",
+    "1 Tag verstößt gegen eine Zeitgrenze oder Pausenregel|{n} Tage verstoßen gegen eine Zeitgrenze oder Pausenregel",
+    "1 día supera un límite legal o carece de descanso|{n} días superan un límite legal o carecen de descanso",
+    "أيام تتجاوز حدًا قانونيًا أو تنقصها استراحة: {n}",
+    "{n} 天超出法定限制或缺少休息",
+  ],
+  unknown_people: [
+    "1 day was worked under an ID or badge that is nobody’s|{n} days were worked under IDs or badges that are nobody’s",
+    "1 Tag wurde mit einer Kennung gestempelt, die niemandem gehört|{n} Tage wurden mit Kennungen gestempelt, die niemandem gehören",
+    "1 día se fichó con un ID o una tarjeta que no es de nadie|{n} días se ficharon con IDs o tarjetas que no son de nadie",
+    "أيام سُجِّلت بمعرّف أو بطاقة لا تخص أحدًا: {n}",
+    "{n} 天的工时记在不属于任何人的工号或工牌下",
+  ],
+  unknown_why: [
+    "Under People, add the person with that ID, or give the badge to its holder. The hours then count for them.",
+    "Legen Sie unter Personal die Person mit dieser Kennung an, oder ordnen Sie den Ausweis zu. Die Stunden zählen dann für sie.",
+    "En Personal, añade a la persona con ese ID o asigna la tarjeta a su titular. Las horas contarán entonces para ella.",
+    "في صفحة الموظفين، أضف الشخص بهذا المعرّف أو أسند البطاقة إلى حاملها، فتُحتسب الساعات له.",
+    "请在“员工”中添加该工号的人员，或将工牌分配给持有人，这些工时即计入其名下。",
   ],
   nobody_withheld: ["Nobody has any.", "Niemand hat welche.", "Nadie lo tiene.", "لا يوجد لأحد.", "所有人员均无。"],
   may_stay: [

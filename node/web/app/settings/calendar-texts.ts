@@ -38,6 +38,7 @@ export const calendarText = texts({
   ],
   rest_day: ["Rest day, unpaid", "Ruhetag, unbezahlt", "Día de descanso, sin sueldo", "يوم راحة غير مدفوع", "休息日（调休），不计薪"],
   substitute: ["Substitute day, paid", "Ersatztag, bezahlt", "Día de traslado, pagado", "يوم بديل مدفوع", "补假，计薪"],
+  confirmed: ["Confirmed without a change", "Unverändert bestätigt", "Confirmado sin cambios", "أُكِّد دون تغيير", "已确认保持不变"],
   rest_days_are_paid: [
     "Your list of China’s holidays treats swapped rest days as holidays. They are paid although their make-up days are paid too, and work on them counts as work on a holiday.",
     "Ihre Liste der chinesischen Feiertage führt verlegte Ruhetage als Feiertage. Sie werden bezahlt, obwohl auch die Ersatzarbeitstage bezahlt werden, und Arbeit an ihnen zählt als Feiertagsarbeit.",

@@ -24,6 +24,9 @@ const t = texts({
   ],
 });
 
+/** Returns the code of a place's holidays. The states of the United States share the federal list. */
+export const listOf = (place: string): string => (place.startsWith("US-") ? "US" : place);
+
 /** Reads HolidayDates from its form. */
 export const chosenList = (country: string, value: (name: string) => string): Schemas["CountryChoice"] => ({
   country,

@@ -14,7 +14,7 @@ import { ImportDialog } from "../people/import";
 import { makeUpParts, partName } from "./calendar";
 import { calendarText } from "./calendar-texts";
 import { Choice } from "./controls";
-import { chosenList, HolidayDates } from "./dates";
+import { chosenList, HolidayDates, listOf } from "./dates";
 import { entries, useSave } from "./impact";
 import { RestDaysNotice } from "./rest-days";
 import { t } from "./texts";
@@ -23,7 +23,7 @@ import { on, type Rules, useAll } from "./versions";
 type Holiday = Schemas["HolidayEntry"];
 
 function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: string; onClose(): void }): VNode {
-  const edit = useEdit(useApp().company, ({ country = "" }) => ({ country }));
+  const edit = useEdit(useApp().company, ({ country = "" }) => ({ country: listOf(country) }));
   const { country } = edit.value;
   const { today } = useApp().company;
   const { save, question } = useSave(onClose);
@@ -35,7 +35,9 @@ function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: 
   const replaced = country && places.find(({ code }) => code === calendar && code !== country);
   const send = async (impact: boolean, value: (name: string) => string): Promise<Schemas["AddedHolidays"]> => {
     const result = await edit.check(() => call("post", "/v1/company/holidays", { impact }, { ...chosenList(country, value), site }));
-    if (!impact && !site) await edit.save((stored) => call("put", "/v1/company", {}, { country }, stored));
+    // A company without rules would get those of the country too, which this dialog has not previewed.
+    const isNew = (stored: Schemas["Company"]): boolean => listOf(stored.country ?? "") !== country && !stored.questions?.includes("rules");
+    if (!impact && !site) await edit.save(async (stored) => isNew(stored) && call("put", "/v1/company", {}, { country }, stored));
     return result;
   };
   return (
@@ -55,7 +57,7 @@ function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: 
             </Field>
             <HolidayDates place={load.data?.countries.find(({ code }) => code === country)} />
             <label class="check">
-              <input type="checkbox" name="last_year" />
+              <input type="checkbox" name="last_year" defaultChecked={!calendar} />
               {t("last_year", { year: String(Number(today.slice(0, 4)) - 1) })}
             </label>
             {replaced && <p class="notice wait">{t("replaces", replaced)}</p>}

@@ -9,8 +9,7 @@ import { Field } from "../lib/form";
 import { texts } from "../lib/text";
 import { Fold } from "../lib/ui";
 import { Check, Choice, Count } from "./controls";
-import type { Preset } from "./preset-gaps";
-import { readPresets } from "./presets";
+import { type Preset, readPresets } from "./presets";
 import { ifUsed } from "./tab-texts";
 import type { Part } from "./versions";
 

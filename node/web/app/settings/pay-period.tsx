@@ -3,7 +3,7 @@ import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Field } from "../lib/form";
 import { startOfWeek } from "../lib/format";
-import { Choice } from "./controls";
+import { Question } from "./questions";
 import { t } from "./texts";
 
 type PayPeriod = Schemas["PayPeriod"];
@@ -14,9 +14,11 @@ export const enteredPeriod = (period: PayPeriod, value: (name: string) => string
   anchor: period.rhythm === "fortnightly" ? value("pay_period.anchor") : period.anchor,
 });
 
+const rhythms = ["weekly", "fortnightly", "half_monthly", "monthly"] as const;
+
 interface Props {
   label: string;
-  value: PayPeriod;
+  value?: PayPeriod;
   set(period: PayPeriod): void;
   /** Asks for the start only where there is no usual one. */
   brief?: boolean;
@@ -24,17 +26,17 @@ interface Props {
 
 export function PayPeriodFields({ label, value, set, brief }: Props): VNode {
   const { company } = useApp();
-  const usualStart = value.rhythm === "monthly" ? `${company.today.slice(0, 8)}01` : startOfWeek(company.today, company.week_start);
+  const usualStart = value?.rhythm === "monthly" ? `${company.today.slice(0, 8)}01` : startOfWeek(company.today, company.week_start);
   return (
     <>
-      <Choice<PayPeriod["rhythm"]>
+      <Question
         label={label}
-        options={["weekly", "fortnightly", "half_monthly", "monthly"]}
-        text={t}
-        value={value.rhythm}
-        set={(rhythm) => set({ rhythm })}
+        name="pay_period.rhythm"
+        options={rhythms.map((rhythm) => [rhythm, t(rhythm)])}
+        value={value?.rhythm ?? ""}
+        set={(rhythm) => set({ rhythm: rhythm as PayPeriod["rhythm"] })}
       />
-      {(brief ? value.rhythm === "fortnightly" : value.rhythm !== "half_monthly") && (
+      {value && (brief ? value.rhythm === "fortnightly" : value.rhythm !== "half_monthly") && (
         <Field label={t("anchor")}>
           <input
             type="date"

@@ -1,10 +1,8 @@
 // Says what a preset leaves out, wherever one is chosen.
 
 import type { VNode } from "preact";
-import type { Schemas } from "../lib/api";
 import { type Text, texts } from "../lib/text";
-
-export type Preset = Schemas["Presets"]["presets"][number];
+import type { Preset } from "./presets";
 
 const t = texts({
   title: ["This preset leaves out:", "Diese Vorlage enthält nicht:", "Esta plantilla no incluye:", "لا يشمل هذا القالب:", "此预设不包含："],
@@ -34,7 +32,7 @@ const gaps: Text[] = [
     "医院、警察和消防部门的工时周期",
   ],
   [
-    "cutting a night shift where the workweek ends (set work_date to split)",
+    "cutting a night shift where the workweek ends",
     "das Teilen einer Nachtschicht am Ende der Arbeitswoche",
     "dividir un turno de noche al final de la semana laboral",
     "تقسيم الوردية الليلية عند نهاية أسبوع العمل",
@@ -55,14 +53,14 @@ const gaps: Text[] = [
     "替代工作周、集体协议、豁免员工和未成年人",
   ],
   [
-    "cutting a night shift where the workday ends (set work_date to split)",
+    "cutting a night shift where the workday ends",
     "das Teilen einer Nachtschicht am Ende des Arbeitstags",
     "dividir un turno de noche al final del día laboral",
     "تقسيم الوردية الليلية عند نهاية يوم العمل",
     "在工作日结束时拆分夜班",
   ],
   [
-    "deducting a break that was not recorded: the day is marked instead (set deduct)",
+    "deducting a break that was not recorded: the day is marked instead",
     "den Abzug einer nicht erfassten Pause: Der Tag wird stattdessen markiert",
     "descontar una pausa no registrada: en su lugar se marca el día",
     "خصم استراحة غير مسجَّلة: يُميَّز اليوم بدلًا من ذلك",

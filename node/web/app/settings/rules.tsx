@@ -5,39 +5,35 @@ import { type Schemas, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Field } from "../lib/form";
 import { Fold } from "../lib/ui";
-import { CalendarRates, CalendarRatesNotice } from "./calendar-rates";
+import { CalendarRates } from "./calendar-rates";
 import { AppliesFrom, Check, Choice, Minutes, Rows, SettingsForm } from "./controls";
 import { OutsideShift, ShortLunchNotice } from "./outside-shift";
 import { OvertimeBank } from "./overtime-bank";
 import { Pairing } from "./pairing";
 import { Premiums } from "./premiums";
-import { type Preset, PresetGaps } from "./preset-gaps";
-import { readPresets } from "./presets";
+import { PresetGaps } from "./preset-gaps";
+import { type Preset, readPresets } from "./presets";
 import { ifUsed, ruleCount, tabWord } from "./tab-texts";
 import { t } from "./texts";
 import { withTimeOff } from "./time-off";
 import { Upgrades } from "./upgrades";
-import { UsualLunch } from "./usual-lunch";
+import { Lunches, type LunchRules } from "./usual-lunch";
 import { type Part, type Rules, useDraft } from "./versions";
 
 type Pay = Part<Schemas["PayRules"]>;
-type OwnRules = Part<Pick<Rules, "pay" | "limits">>;
+type OwnRules = Part<Pick<Rules, "pay" | "limits"> & LunchRules>;
 type Tier = Schemas["OvertimeTier"];
 
 /** Returns what a preset sets in the rules of a company or of a site. */
-function ownRulesOf(preset: Preset, pay: Rules["pay"]): OwnRules["value"] {
+function rulesOf(preset: Preset, { pay, deduct_lunch, usual_lunch }: OwnRules["value"]): OwnRules["value"] {
   const { breaks, break_rules, overtime, overtime_tiers } = preset.pay;
-  const tiers = preset.calendar_tiers ? [...(overtime_tiers ?? []), ...preset.calendar_tiers] : overtime_tiers;
-  return { limits: preset.limits, pay: { ...pay, breaks, break_rules, overtime, overtime_tiers: tiers } };
-}
-
-function withPreset(rules: Rules, preset: Preset): Rules {
-  const next = { ...rules, ...ownRulesOf(preset, rules.pay) };
-  if (preset.deduct_lunch !== undefined) {
-    next.deduct_lunch = preset.deduct_lunch || undefined;
-    next.usual_lunch = preset.deduct_lunch ? (rules.usual_lunch ?? preset.usual_lunch) : undefined;
-  }
-  return preset.calendar_tiers ? { ...next, rates_by_calendar: true } : next;
+  const rules = { limits: preset.limits, pay: { ...pay, breaks, break_rules, overtime, overtime_tiers } };
+  if (preset.deduct_lunch === undefined) return { ...rules, deduct_lunch, usual_lunch };
+  return {
+    ...rules,
+    deduct_lunch: preset.deduct_lunch,
+    usual_lunch: preset.deduct_lunch ? (usual_lunch ?? preset.usual_lunch) : undefined,
+  };
 }
 
 interface PresetProps {
@@ -249,8 +245,8 @@ export function SiteRules(rules: OwnRules): VNode {
   const pay = payOf(rules);
   return (
     <>
-      <PresetChoice apply={(preset) => rules.set(ownRulesOf(preset, rules.value.pay))} />
-      <small>{tabWord("company_wide")}</small>
+      <PresetChoice apply={(preset) => rules.set(rulesOf(preset, rules.value))} />
+      <Lunches {...rules} />
       <details>
         <summary>{t("rule_details")}</summary>
         <div class="stack">
@@ -275,20 +271,22 @@ export function PayRules({ versions }: { versions: Rules[] }): VNode {
   const draft = useDraft(versions);
   const { value, set } = draft;
   const pay = payOf(draft);
+  // The stored settings leave the member out while it is false, so false would count as an edit.
+  const edit = (change: Partial<Rules>): void => set({ ...change, deduct_lunch: change.deduct_lunch || undefined });
   const paysHolidays = value.time_off?.holiday_pays_standard_day;
   return (
     <>
       <ShortLunchNotice versions={versions} />
-      <CalendarRatesNotice versions={versions} />
       <SettingsForm draft={draft} submit={t("save_changes")}>
         <div class="card stack">
-          <PresetChoice apply={(preset) => set(withPreset(value, preset))}>
+          <PresetChoice
+            apply={(preset) => edit({ ...rulesOf(preset, value), rates_by_calendar: preset.rates_by_calendar ?? value.rates_by_calendar })}
+          >
             <AppliesFrom {...draft} />
           </PresetChoice>
         </div>
         <Breaks {...pay} lunches={value.deduct_lunch || value.usual_lunch}>
-          <Check label={t("deduct_lunch")} value={value.deduct_lunch} set={(on) => set({ deduct_lunch: on || undefined })} />
-          <UsualLunch {...draft} />
+          <Lunches value={value} set={edit} />
         </Breaks>
         <Overtime {...pay} />
         <OutsideShift {...draft} />

@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { address, useLoad } from "../lib/api";
 import { calendarName } from "../lib/format";
+import { same } from "../lib/merge";
 import { Link } from "../lib/router";
 import { texts } from "../lib/text";
 import { Loaded } from "../lib/ui";
@@ -59,9 +60,20 @@ function Kiosks({ value: { site, kiosks = [] }, set, rules }: Props): VNode {
   );
 }
 
+const companysLunches = { deduct_lunch: undefined, usual_lunch: undefined };
+
+const hasOwnRules = ({ pay, limits, deduct_lunch }: Site): boolean => Boolean(pay || limits) || deduct_lunch !== undefined;
+
 function Fields(props: Props): VNode {
   const { value, set, rules } = props;
-  const own = Boolean(value.pay || value.limits);
+  const own = hasOwnRules(value);
+  const lunches = value.deduct_lunch === undefined ? rules : value;
+  // A site with the company's rule for lunch goes on following the company.
+  const setRules = ({ deduct_lunch = lunches.deduct_lunch, ...change }: Partial<Site>): void => {
+    const usual_lunch = "usual_lunch" in change ? change.usual_lunch : lunches.usual_lunch;
+    const follows = !deduct_lunch === !rules.deduct_lunch && same(usual_lunch, rules.usual_lunch);
+    set({ ...change, ...(follows ? companysLunches : { deduct_lunch: Boolean(deduct_lunch), usual_lunch }) });
+  };
   const calendars = new Set(rules.workplace?.sites?.flatMap(({ calendar }) => calendar ?? []));
   return (
     <>
@@ -105,10 +117,10 @@ function Fields(props: Props): VNode {
         <Check
           label={t("own_rules")}
           value={own}
-          set={(on) => set(on ? { pay: rules.pay ?? {}, limits: rules.limits } : { pay: undefined, limits: undefined })}
+          set={(on) => set(on ? { pay: rules.pay ?? {}, limits: rules.limits } : { pay: undefined, limits: undefined, ...companysLunches })}
         />
       </fieldset>
-      {own && <SiteRules value={{ pay: value.pay ?? rules.pay, limits: value.limits ?? rules.limits }} set={set} />}
+      {own && <SiteRules value={{ ...lunches, pay: value.pay ?? rules.pay, limits: value.limits ?? rules.limits }} set={setRules} />}
     </>
   );
 }
@@ -118,7 +130,7 @@ function Summary({ entry, rules }: { entry: Site; rules: Rules }): VNode {
     (entry.zone ?? rules.zone).replaceAll("_", " "),
     t(`at_${entry.clock_in ?? "anywhere"}`),
     entry.kiosks?.length && t("kiosk_count", { n: entry.kiosks.length }),
-    (entry.pay || entry.limits) && t("own_rules"),
+    hasOwnRules(entry) && t("own_rules"),
     entry.pay_code && t("coded", { code: entry.pay_code }),
   ];
   return (

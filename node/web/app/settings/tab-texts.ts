@@ -13,13 +13,6 @@ export const tabWord = texts({
   advanced: ["Advanced", "Erweitert", "Avanzado", "متقدم", "高级"],
   rules: ["{n} rule|{n} rules", "{n} Regel|{n} Regeln", "{n} regla|{n} reglas", "القواعد: {n}", "{n} 条规则"],
   used: ["In use", "Aktiv", "En uso", "قيد الاستخدام", "已启用"],
-  company_wide: [
-    "Lunches, and whether rest days follow the calendar, are set for the whole company under Pay rules.",
-    "Mittagspausen, und ob Ruhetage dem Kalender folgen, legen Sie in den Zeitregeln für die ganze Firma fest.",
-    "Las comidas, y si los descansos siguen el calendario, se fijan para toda la empresa en las reglas de cálculo.",
-    "يُحدَّد الغداء، واتباع أيام الراحة للتقويم، للشركة كلها في قواعد الأجر.",
-    "午休以及休息日是否按日历计算，在计薪规则中对全公司统一设置。",
-  ],
   more_breaks: [
     "Lunches and short breaks",
     "Mittagspausen und kurze Pausen",

@@ -41,6 +41,20 @@ export const corrections = texts({
       "启用调休之前的休假不再扣减余额，续签合同也不再结清余额。" +
       "更改每周起始日后，超过 40 小时的工时与加班按相同的周计算。",
   ],
+  rates_by_calendar: [
+    "From {from} on, rest days and holidays follow the calendar. A planned rest day, a sixth working day and a night into a holiday now earn their overtime.",
+    "Ab dem {from} folgen Ruhe- und Feiertage dem Kalender. Geplante Ruhetage, sechste Arbeitstage und Nächte in einen Feiertag erhalten jetzt ihre Zuschläge.",
+    "Desde el {from}, los descansos y festivos siguen el calendario. Un descanso planificado, un sexto día de trabajo y una noche previa a un festivo generan ya sus horas extra.",
+    "ابتداءً من {from} تتبع أيام الراحة والعطلات التقويم. صار يوم الراحة المخطَّط ويوم العمل السادس والليلة الممتدة إلى عطلة تُحتسب عملًا إضافيًا.",
+    "自 {from} 起，休息日和节假日按日历计算。已排班的休息日、每周第六个工作日以及跨入法定节假日的夜班现在均计加班。",
+  ],
+  china_rest_days: [
+    "From {from} on, the moved weekends in your list of China’s holidays count as rest days. They were paid as holidays, although their make-up days are paid too.",
+    "Ab dem {from} gelten die verlegten Wochenenden in Ihrer Liste der chinesischen Feiertage als Ruhetage. Bisher wurden sie wie ihre Ausgleichstage bezahlt, also doppelt.",
+    "Desde el {from}, los fines de semana trasladados de tu lista de festivos de China cuentan como descanso. Se pagaban como festivos, aunque sus días de recuperación también se pagan.",
+    "ابتداءً من {from} تُعدّ عطلات نهاية الأسبوع المنقولة في قائمة عطلات الصين أيام راحة. كانت تُدفع كعطلات مع أن أيام تعويضها تُدفع أيضًا.",
+    "自 {from} 起，中国节假日列表中的调休日按休息日处理。此前这些日期按节假日计薪，而补班日也已计薪。",
+  ],
 });
 
 export const t = texts({

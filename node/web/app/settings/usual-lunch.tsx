@@ -1,9 +1,13 @@
 import type { VNode } from "preact";
+import type { Schemas } from "../lib/api";
 import { Field } from "../lib/form";
 import { texts } from "../lib/text";
 import { t as rota } from "../rota/texts";
 import { Check } from "./controls";
+import { t as settings } from "./texts";
 import type { Part, Rules } from "./versions";
+
+export type LunchRules = Pick<Rules, "deduct_lunch" | "usual_lunch">;
 
 const t = texts({
   on: [
@@ -15,27 +19,36 @@ const t = texts({
   ],
 });
 
-const noon = { start: "12:00", end: "13:00" };
+type Lunch = Schemas["Lunch"];
 
-export function UsualLunch({ value: { usual_lunch: lunch }, set }: Part<Rules>): VNode {
+export const noon: Lunch = { start: "12:00", end: "13:00" };
+
+export function LunchTimes({ value, set }: { value: Lunch; set(lunch: Lunch): void }): VNode {
+  return (
+    <div class="columns">
+      {(["start", "end"] as const).map((key) => (
+        <Field key={key} label={rota(key === "start" ? "lunchStart" : "lunchEnd")}>
+          <input
+            type="time"
+            name={key === "end" ? "usual_lunch" : "usual_lunch.start"}
+            required
+            value={value[key]}
+            onInput={(event) => set({ ...value, [key]: event.currentTarget.value })}
+          />
+        </Field>
+      ))}
+    </div>
+  );
+}
+
+/** The first tick sets both rules, because a company that deducts lunch does so on an extra Saturday too. */
+export function Lunches({ value: { deduct_lunch, usual_lunch: lunch }, set }: Part<LunchRules>): VNode {
+  const deduct = (on: boolean): void => set({ deduct_lunch: on, usual_lunch: on ? (lunch ?? noon) : undefined });
   return (
     <>
-      <Check label={t("on")} value={Boolean(lunch)} set={(on) => set({ usual_lunch: on ? noon : undefined })} />
-      {lunch && (
-        <div class="columns">
-          {(["start", "end"] as const).map((key) => (
-            <Field key={key} label={rota(key === "start" ? "lunchStart" : "lunchEnd")}>
-              <input
-                type="time"
-                name={key === "end" ? "usual_lunch" : undefined}
-                required
-                value={lunch[key]}
-                onInput={(event) => set({ usual_lunch: { ...lunch, [key]: event.currentTarget.value } })}
-              />
-            </Field>
-          ))}
-        </div>
-      )}
+      <Check label={settings("deduct_lunch")} value={deduct_lunch} set={deduct} />
+      <Check label={t("on")} value={Boolean(lunch)} set={(on) => set({ deduct_lunch, usual_lunch: on ? noon : undefined })} />
+      {lunch && <LunchTimes value={lunch} set={(usual_lunch) => set({ deduct_lunch, usual_lunch })} />}
     </>
   );
 }

@@ -8,15 +8,15 @@ import { Field, Form } from "../lib/form";
 import { locale } from "../lib/text";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import { chosenList, HolidayGaps } from "../settings/dates";
+import { HolidayGaps, listOf } from "../settings/dates";
 import { enteredPeriod, PayPeriodFields } from "../settings/pay-period";
 import { PresetGaps } from "../settings/preset-gaps";
-import { readPresets } from "../settings/presets";
+import { type Preset, presetOf, readPresets } from "../settings/presets";
+import { t as asked } from "../settings/question-texts";
+import { enteredAnswers, LunchQuestion, OutsideShiftQuestion, Question, statesOf } from "../settings/questions";
 import { t as settings } from "../settings/texts";
 import type { StepProps } from "./company";
 import { t } from "./texts";
-
-const presetOf: Record<string, string> = { CN: "china", DE: "germany", US: "us-federal", "US-CA": "california" };
 
 /** Finds the country that has the time zone, if the browser knows. Its language would be a poor guide. */
 function countryOf(zone: string, codes: string[]): string {
@@ -26,36 +26,42 @@ function countryOf(zone: string, codes: string[]): string {
 
 export function RulesStep({ next }: StepProps): VNode {
   const lists = useLoad("lists", () => Promise.all([call("get", "/v1/countries"), readPresets()]));
-  return <Loaded from={lists}>{([countries, presets]) => <RulesForm {...countries} {...presets} next={next} />}</Loaded>;
+  return <Loaded from={lists}>{([places, { presets }]) => <RulesForm places={places} presets={presets} next={next} />}</Loaded>;
 }
 
-function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"] & Schemas["Presets"]): VNode {
+/** An owner who comes back to this step keeps her rules, unless she chooses another place. */
+function suggestedPreset(presets: Preset[], place: string, stored = ""): string {
+  if (place === stored) return "";
+  return presetOf(presets, place)?.preset ?? (presetOf(presets, stored) ? "none" : "");
+}
+
+function RulesForm({ places, presets, next }: StepProps & { places: Schemas["Countries"]; presets: Preset[] }): VNode {
   const { company } = useApp();
   const edit = useEdit(company, ({ country, open_on_holidays = false }): Schemas["CompanyChange"] => ({ country, open_on_holidays }));
   const choose = (country: string, preset?: string): void => edit.set({ country, preset });
   const names = new Intl.DisplayNames(locale(), { type: "region" });
   const nameOf = (code: string): string => names.of(code) ?? code;
-  const codes = [...new Set(countries.map(({ code }) => code.slice(0, 2)))].sort((a, b) => nameOf(a).localeCompare(nameOf(b), locale()));
+  const codes = [...new Set(places.countries.map(({ code }) => code.slice(0, 2)))];
+  codes.sort((a, b) => nameOf(a).localeCompare(nameOf(b), locale()));
   const wanted = edit.value.country ?? countryOf(company.zone, codes);
   const country = wanted.slice(0, 2);
-  const places = countries.filter(({ code }) => code.slice(0, 2) === country);
-  // Where holidays exist only by state, the owner has to choose one.
-  const place = places.find(({ code }) => code === wanted || places.length === 1)?.code ?? "";
-  const preset = edit.value.preset ?? (place === company.country ? "" : (presetOf[place] ?? presetOf[country] ?? ""));
+  const states = statesOf(places, country);
+  const place = states.length ? (states.find(([code]) => code === wanted)?.[0] ?? "") : country;
+  const list = places.countries.find(({ code }) => code === listOf(place));
+  const suggested = suggestedPreset(presets, place, company.country);
+  const preset = edit.value.preset ?? suggested;
   const open = edit.value.open_on_holidays;
-  const approves = edit.value.approve_overtime ?? Boolean(company.outside_shift);
-  const period = edit.value.pay_period ?? company.pay_period;
+  // The stored pay period is only a default until this step has been saved.
+  const period = edit.value.pay_period ?? (company.setup_done || company.country !== undefined ? company.pay_period : undefined);
   const save = async (value: (name: string) => string): Promise<void> => {
     await edit.save((stored) => {
       const open_on_holidays = open === Boolean(stored.open_on_holidays) ? undefined : open;
-      const pay_period = edit.value.pay_period && enteredPeriod(period, value);
-      const approve_overtime = approves === Boolean(stored.outside_shift) ? undefined : approves;
-      // A company that has finished the guide chooses the date of this setting in Settings, because it can lower pay.
-      const rates_by_calendar = (!stored.setup_done && !stored.rates_by_calendar) || undefined;
-      const rules = { preset: preset || undefined, open_on_holidays, approve_overtime, rates_by_calendar };
-      return call("put", "/v1/company", {}, { country: place, pay_period, ...rules }, stored);
+      const pay_period = edit.value.pay_period && enteredPeriod(edit.value.pay_period, value);
+      const rules = { preset: preset || undefined, open_on_holidays, ...enteredAnswers(value) };
+      return call("put", "/v1/company", {}, { country: place, holidays: false, pay_period, ...rules }, stored);
     });
-    if (value("holidays")) await call("post", "/v1/company/holidays", {}, chosenList(place, value));
+    // Only this route replaces the list of a country that was chosen before.
+    if (value("holidays")) await call("post", "/v1/company/holidays", {}, { country: listOf(place), last_year: !company.setup_done });
     next();
   };
   return (
@@ -70,25 +76,14 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
           <option value="">{t("other")}</option>
         </select>
       </Field>
-      {places.length > 1 && (
-        <Field label={t("region")}>
-          <select required value={place} onChange={(event) => choose(event.currentTarget.value)}>
-            {!place && <option value="">{t("choose")}</option>}
-            {places.map(({ code, name }) => (
-              <option key={code} value={code}>
-                {code === country ? t("nationwide") : name.replace(/^.*: /, "")}
-              </option>
-            ))}
-          </select>
-        </Field>
-      )}
-      {places.length > 0 && (
+      {states.length > 0 && <Question label={asked("state")} name="state" options={states} value={place} set={choose} />}
+      {country && (
         <label class="check">
           <input type="checkbox" name="holidays" defaultChecked />
           {t("holidays")}
         </label>
       )}
-      <HolidayGaps place={places.find(({ code }) => code === place)} />
+      <HolidayGaps place={list} />
       <Field label={t("opens")} hint={settings("open_hint")}>
         <select value={open ? "open" : "closed"} onChange={(event) => edit.set({ open_on_holidays: event.currentTarget.value === "open" })}>
           <option value="closed">{t("closed")}</option>
@@ -98,7 +93,7 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
       <PayPeriodFields brief label={t("paid")} value={period} set={(pay_period) => edit.set({ pay_period })} />
       <Field label={t("preset")} hint={t("presetHint")}>
         <select name="preset" value={preset} onChange={(event) => choose(wanted, event.currentTarget.value)}>
-          <option value="">{t("keep")}</option>
+          {!suggested && <option value="">{t("keep")}</option>}
           {presets.map((entry) => (
             <option key={entry.preset} value={entry.preset}>
               {t.maybe(entry.preset) ?? entry.title}
@@ -107,15 +102,9 @@ function RulesForm({ countries, presets, next }: StepProps & Schemas["Countries"
         </select>
       </Field>
       <PresetGaps preset={presets.find((entry) => entry.preset === preset)} />
-      <Field label={t("approval")} hint={t("approvalHint")}>
-        <select
-          value={approves ? "approved" : "paid"}
-          onChange={(event) => edit.set({ approve_overtime: event.currentTarget.value === "approved" })}
-        >
-          <option value="paid">{t("allPaid")}</option>
-          <option value="approved">{t("onlyApproved")}</option>
-        </select>
-      </Field>
+      {places.states?.find(({ code }) => code === place)?.own_overtime && <p class="notice wait">{asked("state_rules")}</p>}
+      <LunchQuestion />
+      <OutsideShiftQuestion />
     </Form>
   );
 }

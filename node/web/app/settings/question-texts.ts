@@ -1,0 +1,102 @@
+// The questions for which no default is right for every company. Each is one sentence with an example.
+
+import { texts } from "../lib/text";
+
+export const t = texts({
+  state: [
+    "Which state are you in? It decides overtime or holidays: California, for example, pays overtime after 8 hours a day.",
+    "In welchem Bundesland oder Bundesstaat sind Sie? Davon hängen Feiertage oder Überstunden ab: In Bayern ist etwa der 6. Januar frei.",
+    "¿En qué estado estás? De ello dependen las horas extra o los festivos: California, por ejemplo, paga horas extra tras 8 horas al día.",
+    "في أي ولاية أنت؟ فهي تحدد العمل الإضافي أو العطلات: كاليفورنيا مثلًا تدفع عملًا إضافيًا بعد 8 ساعات في اليوم.",
+    "公司位于哪个州？这决定加班或节假日，例如加利福尼亚州每天超过 8 小时即计加班。",
+  ],
+  rules: [
+    "Which break and overtime rules apply? Without any, a week of 50 hours pays 50 regular hours.",
+    "Welche Regeln gelten für Pausen und Überstunden? Ohne Regeln zählt eine Woche mit 50 Stunden als 50 normale Stunden.",
+    "¿Qué reglas de descansos y horas extra se aplican? Sin ninguna, una semana de 50 horas paga 50 horas ordinarias.",
+    "ما قواعد الاستراحات والعمل الإضافي المطبقة؟ من دونها يُدفع أسبوع من 50 ساعة على أنه 50 ساعة عادية.",
+    "适用哪些休息和加班规则？没有规则时，一周 50 小时全部按正常工时计薪。",
+  ],
+  state_rules: [
+    "Do the federal rules cover your staff? Your state has overtime of its own, such as for a long day, which you must enter under Pay rules.",
+    "Genügen die Bundesregeln für Ihr Personal? Ihr Bundesstaat hat eigene Überstunden, etwa für lange Tage, die Sie in den Zeitregeln eintragen müssen.",
+    "¿Bastan las reglas federales para tu personal? Tu estado tiene horas extra propias, por ejemplo por jornadas largas, que debes añadir en las reglas de cálculo.",
+    "هل تكفي القواعد الاتحادية لموظفيك؟ لولايتك عمل إضافي خاص بها، كاليوم الطويل، وعليك إدخاله في قواعد الأجر.",
+    "联邦规则是否足以适用于您的员工？您所在的州另有加班规定（如单日工时过长），须在计薪规则中录入。",
+  ],
+  keep: ["Keep the present rules", "Bisherige Regeln behalten", "Mantener las reglas actuales", "إبقاء القواعد الحالية", "保留现有规则"],
+  editRules: ["Enter your own rules", "Eigene Regeln eintragen", "Añadir tus propias reglas", "إدخال قواعدك الخاصة", "录入自己的规则"],
+  lunch: [
+    "Is lunch deducted when nobody punches it, so that 8:00 to 17:00 with an hour for lunch pays 8 hours instead of 9?",
+    "Wird die Mittagspause auch ungestempelt abgezogen, sodass 8 bis 17 Uhr mit einer Stunde Pause 8 statt 9 Stunden ergibt?",
+    "¿Se descuenta la comida aunque nadie la fiche, de modo que de 8:00 a 17:00 con una hora para comer se paguen 8 horas y no 9?",
+    "هل يُخصم الغداء إذا لم يُسجَّل، فيُدفع العمل من 8:00 إلى 17:00 مع ساعة غداء 8 ساعات بدل 9؟",
+    "未打卡的午休是否扣除，即 8:00 至 17:00、午休一小时按 8 小时而非 9 小时计薪？",
+  ],
+  deducted: ["Yes, deduct it", "Ja, abziehen", "Sí, descontarla", "نعم، يُخصم", "是，扣除"],
+  lunchPaid: [
+    "No, pay the time on the clock",
+    "Nein, die gestempelte Zeit bezahlen",
+    "No, pagar el tiempo fichado",
+    "لا، يُدفع الوقت المسجَّل",
+    "否，按打卡时间计薪",
+  ],
+  usual: [
+    "These times are deducted on days without a planned shift, such as an extra Saturday.",
+    "Diese Zeit wird an Tagen ohne geplante Schicht abgezogen, etwa an einem zusätzlichen Samstag.",
+    "Este horario se descuenta en los días sin turno planificado, como un sábado extra.",
+    "يُخصم هذا الوقت في الأيام التي بلا وردية مخطَّطة، كيوم سبت إضافي.",
+    "未排班的日子（如周六加班）按此时段扣除。",
+  ],
+  outside_shift: [
+    "Are the minutes around a shift paid, such as 12 minutes for someone who punches 8:52 and 18:04 on a shift from 9:00 to 18:00?",
+    "Werden die Minuten vor und nach der Schicht bezahlt, etwa 12 Minuten bei 8:52 bis 18:04 Uhr und einer Schicht von 9 bis 18 Uhr?",
+    "¿Se pagan los minutos alrededor del turno, como los 12 de quien ficha a las 8:52 y a las 18:04 en un turno de 9:00 a 18:00?",
+    "هل تُدفع الدقائق حول الوردية، مثل 12 دقيقة لمن يسجّل 8:52 و18:04 في وردية من 9:00 إلى 18:00؟",
+    "班次前后的时间是否计薪，例如班次为 9:00 至 18:00，打卡 8:52 和 18:04 多出的 12 分钟？",
+  ],
+  allPaid: [
+    "Yes, and they can be overtime",
+    "Ja, und sie können Überstunden sein",
+    "Sí, y pueden ser horas extra",
+    "نعم، وقد تكون عملًا إضافيًا",
+    "是，并可计为加班",
+  ],
+  onlyApproved: [
+    "Only if a manager approves them",
+    "Nur wenn eine Führungskraft sie genehmigt",
+    "Solo si los aprueba un responsable",
+    "فقط إذا اعتمدها المدير",
+    "仅在主管批准后计薪",
+  ],
+  mustPay: [
+    "The law may require you to pay for work that nobody approved.",
+    "Auch nicht genehmigte Arbeit kann gesetzlich zu bezahlen sein.",
+    "La ley puede obligarte a pagar el trabajo no aprobado.",
+    "قد يُلزمك القانون بدفع أجر العمل ولو لم يُعتمد.",
+    "即使未经批准，法律也可能要求支付工资。",
+  ],
+  heading: [
+    "1 question about pay is open|{n} questions about pay are open",
+    "1 Frage zur Bezahlung ist offen|{n} Fragen zur Bezahlung sind offen",
+    "Queda 1 pregunta sobre el pago|Quedan {n} preguntas sobre el pago",
+    "أسئلة مفتوحة عن الأجر: {n}",
+    "有 {n} 个计薪问题待确认",
+  ],
+  meanwhile: [
+    "Until then, all recorded time is paid. The answers apply from {from}.",
+    "Bis dahin wird alle erfasste Zeit bezahlt. Die Antworten gelten ab dem {from}.",
+    "Hasta entonces se paga todo el tiempo registrado. Las respuestas se aplican desde el {from}.",
+    "حتى ذلك الحين يُدفع كل الوقت المسجَّل. تسري الإجابات ابتداءً من {from}.",
+    "确认之前，所有已记录的时间均计薪。答案自 {from} 起生效。",
+  ],
+  answer: ["Answer", "Beantworten", "Responder", "إجابة", "回答"],
+  lapse: [
+    "The calendar {name} has no holidays in {year}",
+    "Der Kalender {name} enthält keine Feiertage für {year}",
+    "El calendario {name} no tiene festivos en {year}",
+    "لا يحتوي التقويم {name} على عطلات في {year}",
+    "日历 {name} 中没有 {year} 年的节假日",
+  ],
+  addYear: ["Add the holidays", "Feiertage hinzufügen", "Añadir los festivos", "إضافة العطلات", "添加节假日"],
+});
