@@ -51,7 +51,10 @@ var Table = []Row{
 		Feature: HeldRows, Members: []string{"employee_documents/held:", "company_documents/held:"},
 		Routes: []string{"POST /v1/imports/held", "POST /v1/pay-runs/held-rows/dismiss"},
 	},
-	{Feature: SiteLunches, Members: []string{"settings.workplace.sites.deduct_lunch", "settings.workplace.sites.usual_lunch"}},
+	{Feature: SiteLunches, Members: []string{
+		"settings.workplace.sites.deduct_lunch", "settings.workplace.sites.usual_lunch",
+		"statements.rules.settings.workplace.sites.deduct_lunch", "statements.rules.settings.workplace.sites.usual_lunch",
+	}},
 	{Feature: Questions, Members: []string{"company_documents/profile.confirmed"}},
 	{Feature: PayLists, Members: []string{
 		"employee_documents/pay:", "employee_documents/bank:settled:", "employee_documents/bank:kept:", "employee_documents/bank:paid:.offsets",

@@ -33,12 +33,12 @@ type presetMonth struct {
 
 func TestEachPresetIsRightWithTheDefaults(t *testing.T) {
 	t.Parallel()
-	withLunch := []string{"08:56-12:28", "13:01-17:05"} // 7.6 hours, and 38 in a week
+	withLunch := []string{"08:53-12:28", "13:01-17:08"} // 7.7 hours, and 38.5 in a week
 	months := map[string]presetMonth{
-		// 29 CFR 778.101: the hours over 40 in a workweek. Ann has 38 + 3.
-		"us-federal": {workday: withLunch, hours: 7.6, longTuesday: 3, want: map[string]map[string]float64{"ann": {"1.5": 1}}},
-		// Labor Code § 510: the hours over 8 in a day. Ann has 7.6 + 2.
-		"california": {workday: withLunch, hours: 7.6, longTuesday: 2, want: map[string]map[string]float64{"ann": {"1.5": 1.6}}},
+		// 29 CFR 778.101: the hours over 40 in a workweek. Ann has 38.5 + 2.
+		"us-federal": {workday: withLunch, hours: 7.7, longTuesday: 2, want: map[string]map[string]float64{"ann": {"1.5": 0.5}}},
+		// Labor Code § 510: the hours over 8 in a day. Ann has 7.7 + 2.
+		"california": {workday: withLunch, hours: 7.7, longTuesday: 2, want: map[string]map[string]float64{"ann": {"1.5": 1.7}}},
 		// The law sets no overtime pay. Nobody punches lunch, which is deducted for Bob too, who has no pattern.
 		"germany": {workday: []string{"08:56-18:02"}, hours: 8.1},
 		// Labour Law article 44: 150% beyond 8 hours on a working day, and 200% on a rest day. Nobody punches lunch. The 12 minutes around
