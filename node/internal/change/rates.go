@@ -9,7 +9,7 @@ import (
 )
 
 // followRates gives rates by the calendar to an older company when it gets its first rate for rest days or holidays. Its upgrade has
-// left the setting off, because it made no difference then.
+// left the setting off, because no rate depended on it then.
 func (d *decision) followRates(c Change) {
 	switch c := c.(type) {
 	case Settings, Schedules, Rules:

@@ -6,7 +6,7 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 )
 
-// RatesKindsOfDay reports whether any of the rules that apply from a date on has a rate for rest days or holidays. Only those rates
+// RatesKindsOfDay reports whether any of the rules that apply from a date on has a rate for rest days or holidays. No other rates
 // depend on Settings.RatesByCalendar. The settings and the schedules must be in the order of their keys.
 func RatesKindsOfDay(set *attendance.RuleSet, from attendance.Date) bool {
 	for i := range set.Settings {

@@ -107,7 +107,7 @@ type settings struct {
 	TimeOff      timeOffPay `json:"time_off,omitzero"`
 	OutsideShift *approval  `json:"outside_shift,omitzero"`
 	UsualLunch   *shift     `json:"usual_lunch,omitzero"`
-	ByCalendar   bool       `json:"rates_by_calendar,omitzero"`
+	ByCalendar   bool       `json:"rates_by_calendar"`
 }
 
 type approval struct {
