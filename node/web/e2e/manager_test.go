@@ -46,6 +46,7 @@ func TestDownloadsUseTheCompanysDates(t *testing.T) {
 func TestCompanyWithOnlyPhonesShowsAbsenceAndClosesAMonth(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "anna")
+	s.answerQuestions()
 	p := s.board()
 	p.comesTo(rowOf("anna"), "Absent")
 	p.comesTo(".count.is-absent", "1")
