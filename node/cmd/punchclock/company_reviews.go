@@ -59,7 +59,7 @@ func awaitedOwners(report *state.Report) string {
 type releaseCommand struct {
 	acting
 	Companies []string `arg:"" optional:"" name:"company" help:"Companies' ids."`
-	All       bool     `help:"Release the webhooks of all restored companies."`
+	All       bool     `help:"Release the webhooks, API keys and inspectors' links of all restored companies."`
 	Deleting  bool     `help:"End the company's whole wait, so that its retention and erasures go on too. Check its retention first, because the restore may have brought back a shorter one. It takes exactly one company."`
 }
 
@@ -90,10 +90,10 @@ func (c *releaseCommand) Run(ctx context.Context, out io.Writer) error {
 		companies = overview.Restored
 	}
 	release := db.ReleaseWebhooks
-	what := "webhooks"
+	what := "webhooks, keys and links"
 	if c.Deleting {
 		release = db.EndWait
-		what = "webhooks and the deleting"
+		what = "webhooks, keys, links and the deleting"
 	}
 
 	var failed []error

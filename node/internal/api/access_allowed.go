@@ -31,8 +31,8 @@ func (a *API) allowedToDecide(c *call, employees []string) (*change.Allowed, err
 	if err != nil {
 		return nil, err
 	}
-	allowed.SelfApproval = co.On(co.today()).SelfApproval
-	return allowed, nil
+	allowed.SelfApproval, err = a.approvesHerself(c, &co, employees)
+	return allowed, err
 }
 
 // employeesOf returns the employee of each row.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/punch"
@@ -29,9 +30,13 @@ type Leavers interface {
 }
 
 // checkEmployed refuses a caller whose employment has ended, except for the actions that a phone needs to deliver its
-// last punches and sign out.
-func (a *API) checkEmployed(c *call) error {
-	if rights.Table[string(c.action)].AfterLeaving {
+// last punches and sign out. It also refuses an API key that waits, except for what a device needs.
+func (a *API) checkEmployed(rt *route, c *call) error {
+	open := rights.Table[string(c.action)].AfterLeaving
+	if c.by().IsKey() {
+		open = credential.OpenWhileWaiting(rt.pattern)
+	}
+	if open {
 		return nil
 	}
 	held, err := c.take(readQuota)
@@ -45,11 +50,14 @@ func (a *API) checkEmployed(c *call) error {
 	return nil
 }
 
-// applyRoster refuses a caller whose employment has ended. It then checks the call's right again, because the roster may
-// limit a manager to a team that the token does not name.
+// applyRoster refuses a caller whose employment has ended, or whose key waits. It then checks the call's right again, because the
+// roster may limit a manager to a team that the token does not name.
 func (a *API) applyRoster(c *call) error {
 	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, readDeadline)
 	defer cancel()
+	if err := a.checkKey(ctx, c); err != nil {
+		return err
+	}
 	if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {
 		return err
 	}
@@ -72,7 +80,7 @@ func (a *API) limitToTeam(ctx context.Context, c *call) error {
 	return err
 }
 
-// reauthorize checks a long request again, because its session, role or employment may have ended. All three are cached.
+// reauthorize checks a long request again, because its session, role or employment may have ended.
 func (a *API) reauthorize(c *call) error {
 	caller, err := a.authenticate(c)
 	if err != nil {

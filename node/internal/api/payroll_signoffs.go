@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/payroll"
-	"github.com/punchclock/punchclock/node/internal/people"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -82,7 +81,9 @@ func (a *API) signOffs(c *call) (reply, error) {
 		if err != nil {
 			return nil, err
 		}
-		allowed.SelfApproval = r.co.On(people.CompanyDate(&r.co.Company, c.at)).SelfApproval
+		if allowed.SelfApproval, err = a.approvesHerself(c, &r.co, listed.Employees); err != nil {
+			return nil, err
+		}
 
 		w := wireSignOffs{Run: r.Run, Settled: settled}
 		for i := range sheets {

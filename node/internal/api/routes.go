@@ -239,6 +239,8 @@ func (a *API) routeTable() []route {
 		{pattern: "GET /v1/kiosks", answer: a.listKiosks, limits: ofRecord},
 		{pattern: "GET /v1/credentials", answer: a.listCredentials, limits: ofPage},
 		{pattern: "DELETE /v1/credentials/{id}", answer: a.endCredential, limits: ofRecord},
+		{pattern: "GET /v1/company/self-approval", answer: a.selfApproval, limits: ofPage},
+		{pattern: "PUT /v1/company/self-approval", answer: a.answerSelfApproval, limits: ofDocument},
 		{pattern: "GET /v1/api-keys", answer: a.listKeys, limits: ofRecord},
 		{pattern: "POST /v1/api-keys", answer: a.addKey, limits: ofRecord},
 		{pattern: "PUT /v1/api-keys/{id}/keeper", answer: a.keepKey, limits: ofRecord},

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/seal"
 	"github.com/punchclock/punchclock/node/internal/seal/inspection"
@@ -41,13 +42,18 @@ func (a *API) inspections(c *call) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	active := links.Active(c.at)
-	for i := range active {
-		active[i].Hash = ""
+	type listed struct {
+		inspection.Link
+		Cause credential.Wait `json:"waits,omitempty"`
+	}
+	var active []listed
+	for _, link := range links.Active(c.at) {
+		link.Hash = ""
+		active = append(active, listed{link, link.Waits})
 	}
 	return c.answerDerived(struct {
-		Links []inspection.Link `json:"links"`
-		Log   []inspection.Use  `json:"log"`
+		Links []listed         `json:"links"`
+		Log   []inspection.Use `json:"log"`
 	}{active, uses}, 0)
 }
 
@@ -144,7 +150,7 @@ func (a *API) inspect(c *call, link *inspection.Link) (reply, error) {
 		return err
 	})
 	for i := range periods {
-		if p := &periods[i]; p.Closed && link.Covers(p.From, p.To) {
+		if p := &periods[i]; link.SealedFiles && p.Closed && link.Covers(p.From, p.To) {
 			body.Periods = append(body.Periods, a.wireSeal(p))
 		}
 	}
@@ -242,6 +248,9 @@ func (a *API) inspectFile(c *call, link *inspection.Link) (reply, error) {
 	q := c.fileQuery(p)
 	if p.err != nil {
 		return reply{}, p.err
+	}
+	if err := link.CheckFiles(); err != nil {
+		return reply{}, err
 	}
 	return a.streamFile(c, q, link.Redact, func(period *seal.Period) error {
 		if !link.Covers(period.From, period.To) {

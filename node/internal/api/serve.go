@@ -207,7 +207,7 @@ func (a *API) answer(ctx context.Context, rt *route, c *call) (reply, error) {
 		if rt.readsCaller {
 			return rt.answer(c)
 		}
-		if err := a.checkEmployed(c); err != nil {
+		if err := a.checkEmployed(rt, c); err != nil {
 			return reply{}, err
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // ErrOwnPay refuses a change to the actor's own pay.
 var ErrOwnPay error = &punch.Error{Code: punch.Forbidden, Field: "self_approval",
 	Message: "this would change your own paid hours, balances or employment, or the rules, site or job that apply to you; " +
-		"another manager or an owner must do it, unless the company turns on self_approval"}
+		"another manager or an owner must do it, unless an owner turns on or confirms self_approval"}
 
 // MayApprove reports whether the actor may decide about an employee's pay without a second person. If she may not, a
 // correction or a leave request waits for someone else's approval, and any other change is refused.
@@ -29,8 +29,6 @@ func (d *decision) member(id string) board.Member {
 	p := d.stored.People[id]
 	return people.MemberOn(p.Team, p.Postings, attendance.DateOf(d.stored.Now.In(d.zone)))
 }
-
-func (d *decision) selfApproval() bool { return d.stored.settingsOn(d.today).SelfApproval }
 
 // ownPay returns the subjects of the entries through which the plan alters the actor's own pay, unless she may approve that
 // herself. What it lets pass may still be listed for the pay run (see listOwnPay).
@@ -46,24 +44,33 @@ func (d *decision) selfApproval() bool { return d.stored.settingsOn(d.today).Sel
 func (d *decision) ownPay() (subjects []string, err error) {
 	plansShifts := d.action == rights.MakeCorrection
 	editsRoster := d.action == rights.WriteRoster && d.hasOwner()
-	if (!plansShifts && !editsRoster) || (d.By.IsKey() && d.selfApproval()) {
-		return nil, nil
-	}
 	for _, id := range d.selves() {
-		if MayApprove(d.By, id, d.member(id), d.selfApproval()) {
+		if !plansShifts && !editsRoster {
+			break
+		}
+		subjects, err = d.ownSubjects(id)
+		if len(subjects) == 0 && err == nil {
 			continue
 		}
-		if d.altersEntitlements(id) || !d.allNewShifts(id, hasStandby) || d.regainsStandby(id) || (d.hasOwner() && d.selectsRules(id)) {
-			return []string{id}, nil
-		}
-		if subjects, err := d.editsSoleRules(id); len(subjects) > 0 || err != nil {
-			return subjects, err
-		}
-		if subjects, err := d.altersHours(id); len(subjects) > 0 || err != nil {
+		if !d.mayApproveOn(d.today, id) && (!d.By.IsKey() || !d.selfApproval(id)) {
 			return subjects, err
 		}
 	}
+	if d.lacksApprovers {
+		return nil, new(NeedsApprovers)
+	}
 	return nil, nil
+}
+
+// ownSubjects is ownPay for one of the actor's ids, without regard to self-approval.
+func (d *decision) ownSubjects(id string) ([]string, error) {
+	if d.altersEntitlements(id) || !d.allNewShifts(id, hasStandby) || d.regainsStandby(id) || (d.hasOwner() && d.selectsRules(id)) {
+		return []string{id}, nil
+	}
+	if subjects, err := d.editsSoleRules(id); len(subjects) > 0 || err != nil {
+		return subjects, err
+	}
+	return d.altersHours(id)
 }
 
 // altersEntitlements reports whether the plan changes what a person is owed apart from her worked days: her employment,

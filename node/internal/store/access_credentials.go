@@ -164,7 +164,11 @@ func (v *companyView) presentedSession(ctx context.Context, by access.Actor) (*c
 		return nil, err
 	}
 	if len(l.all) == 0 {
-		return nil, punch.Errorf(punch.Unauthenticated, "the session has ended; sign in again")
+		return nil, errSessionEnded()
 	}
 	return &l.all[0], nil
+}
+
+func errSessionEnded() error {
+	return punch.Errorf(punch.Unauthenticated, "the session has ended; sign in again")
 }

@@ -43,7 +43,7 @@ func (db *DB) Credentials(ctx context.Context, home string, q credential.Query) 
 			}
 			l.queueListed(subjects...)
 		}
-		if err := l.loadWithPeople(ctx); err != nil {
+		if err := l.loadWithWaits(ctx); err != nil {
 			return err
 		}
 		slices.SortStableFunc(l.all, func(a, b credential.Credential) int { return strings.Compare(a.Subject, b.Subject) })
@@ -117,7 +117,7 @@ func (db *DB) EndCredential(ctx context.Context, by access.Actor, id string) err
 			if err := auditCredential(ctx, by, v, subject, endedSession, string(c.Kind)); err != nil {
 				return err
 			}
-		case credential.Device, credential.Invitation:
+		case credential.Device, credential.Invitation, credential.Webhook, credential.SelfApproval:
 		}
 		_, err := v.judgeAndAudit(ctx, by, sameEvent(credential.Event{Removed: id}, subject))
 		return err

@@ -57,11 +57,12 @@ func (db *DB) workingLinks(ctx context.Context, v *companyView) (working inspect
 	var stored inspection.Links
 	l := newCredentialLoader(v)
 	db.queueInspectionLinks(l, &stored)
-	if err := l.loadWithPeople(ctx); err != nil {
+	if err := l.loadWithWaits(ctx); err != nil {
 		return working, 0, err
 	}
 	for i, link := range stored.Links {
 		if !credential.Judge(&l.all[i], &l.Facts).Ended {
+			link.Waits = l.Waits(&l.all[i])
 			working.Links = append(working.Links, link)
 		}
 	}
@@ -86,7 +87,7 @@ func (v *companyView) putLinks(links *inspection.Links) error {
 	return v.queuePutDocument(inspectionsDocument, text)
 }
 
-// Inspections returns the links of a company that work. If log is true it also returns the latest uses, the newest first.
+// Inspections returns the links of a company that have not ended. If log is true it also returns the latest uses, the newest first.
 func (db *DB) Inspections(ctx context.Context, home, company string, log bool) (links inspection.Links, uses []inspection.Use, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) (err error) {
 		if links, _, err = db.workingLinks(ctx, v); err != nil || !log {

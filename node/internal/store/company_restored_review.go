@@ -233,8 +233,8 @@ func (v *companyView) deleteWait(ctx context.Context, by access.Actor, why strin
 	return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: "restore", subject: why})
 }
 
-// ReleaseWebhooks lets a restored company's own webhooks go on, although not all owners have reviewed the restore. It
-// reports whether it has changed anything.
+// ReleaseWebhooks lets a restored company's own webhooks, keys and links go on, although not all owners have reviewed the
+// restore. It reports whether it has changed anything.
 func (db *DB) ReleaseWebhooks(ctx context.Context, by access.Actor, company string) (changed bool, err error) {
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var wait state.Wait

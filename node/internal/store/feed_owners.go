@@ -17,7 +17,7 @@ import (
 // An owner's webhook is a row of webhooks whose url is empty. Its address is in owner_url, and its state is 'owned' where
 // the operator's have 'active'. The command `webhook replay` of release 0.4 could overwrite the state, so only the
 // empty url tells the two kinds apart for certain.
-const (
+var (
 	ownersWebhooksSQL = `SELECT w.company_id, w.webhook, w.owner_url, w.kinds, w.secret,
 			CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END, w.next_seq, w.changed_at, CASE WHEN w.testing THEN w.test_at END,
 			w.next_seq < coalesce((SELECT t.next_seq FROM timesheets AS t
@@ -27,7 +27,8 @@ const (
 			(SELECT count(*) FROM deliveries AS d WHERE d.crdb_region = $1::text::crdb_internal_region AND d.company_id = w.company_id
 				AND d.webhook = w.webhook AND d.state = 'waiting') > 0,
 			coalesce((SELECT r.document FROM company_documents AS r WHERE r.crdb_region = $1::text::crdb_internal_region
-				AND r.company_id = w.company_id AND r.name = '` + restoreWaitDocument + `'), '')` + listedWebhooks + `
+				AND r.company_id = w.company_id AND r.name = '` + restoreWaitDocument + `'), ''),
+			` + webhookMakerColumns(`e.crdb_region = $1::text::crdb_internal_region AND e.company_id = w.company_id`) + listedWebhooks + `
 JOIN homes AS h
     ON h.crdb_region = $1::text::crdb_internal_region AND h.company_id = w.company_id AND h.moving_from IS NULL
 WHERE w.url = '' AND w.state <> 'gone'`
@@ -35,11 +36,12 @@ WHERE w.url = '' AND w.state <> 'gone'`
 	companyWebhooksSQL = `SELECT w.webhook, w.url <> '', w.state = 'gone',
 			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'waiting'),
 			(SELECT count(*) FROM deliveries AS d WHERE HERE(d) AND d.webhook = w.webhook AND d.state = 'dead'),
-			w.owner_url, w.kinds, w.made_by, coalesce((SELECT max(e.name) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by), ''),
-			coalesce(w.made_at, w.changed_at), w.test_at, w.testing, w.results,
-			w.made_by = '' OR (SELECT count(*) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by AND e.roles NOT LIKE '%owner%') > 0
+			w.owner_url, w.kinds, coalesce((SELECT max(e.name) FROM employees AS e WHERE HERE(e) AND e.employee_id = w.made_by), ''),
+			coalesce(w.made_at, w.changed_at), w.test_at, w.testing, w.results, ` + webhookMakerColumns(`HERE(e)`) + `
 		FROM webhooks AS w WHERE HERE(w) ORDER BY w.webhook`
+)
 
+const (
 	// addOwnersWebhookSQL starts the webhook at the company's next change. It leaves changed_by empty, so that made_by is
 	// the only column that names a person.
 	addOwnersWebhookSQL = `INSERT INTO webhooks (crdb_region, company_id, webhook, url, state, next_seq, changed_at, changed_by,
@@ -64,8 +66,9 @@ func (db *DB) CompanyWebhooks(ctx context.Context, home, company string) (list [
 func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 	var kinds, results string
 	var tested *time.Time
+	var maker webhookMaker
 	err = row.Scan(&w.Name, &w.Operator, &w.Disabled, &w.Waiting, &w.GivenUp,
-		&w.URL, &kinds, &w.MadeBy, &w.MadeByName, &w.MadeAt, &tested, &w.Testing, &results, &w.Orphaned)
+		&w.URL, &kinds, &w.MadeByName, &w.MadeAt, &tested, &w.Testing, &results, &maker.id, &maker.roles)
 	if err != nil {
 		return w, err
 	}
@@ -74,6 +77,8 @@ func scanWebhook(row pgx.CollectableRow) (w webhooks.Webhook, err error) {
 		return webhooks.Webhook{Name: w.Name, Target: all, Operator: true, Disabled: w.Disabled, Waiting: w.Waiting, GivenUp: w.GivenUp}, nil
 	}
 	w.Kinds = strings.Fields(kinds)
+	w.MadeBy = maker.id
+	w.Orphaned = maker.gone()
 	w.MadeAt = w.MadeAt.UTC()
 	if tested != nil {
 		w.TestAt = *tested
@@ -138,7 +143,7 @@ func (db *DB) OwnersWebhooks(ctx context.Context, home string, companies []strin
 	return webhookPoll[webhooks.Active]{
 		sql:  db.byKey(ownersWebhooksSQL),
 		args: []any{companies},
-		scan: scanActive(home),
+		scan: scanActive(home, true),
 		work: func(w *webhooks.Active) (webhookKey, bool) {
 			return webhookKey{w.Company, w.Name}, w.Behind || !w.TestAt.IsZero()
 		},
@@ -175,8 +180,8 @@ func (db *DB) SaveResults(ctx context.Context, w *webhooks.Active, results []web
 	})
 }
 
-// forgetWebhookMakers removes the employees' ids from the webhooks that they made. The webhooks belong to the company, and
-// go on.
+// forgetWebhookMakers removes the employees' ids from the webhooks that they made. These webhooks wait until an owner
+// keeps them.
 func forgetWebhookMakers(ctx context.Context, v *companyView, employees []string) error {
 	_, err := v.exec(ctx, `UPDATE webhooks AS t SET made_by = '' WHERE HERE(t) AND t.made_by = ANY ($4::text[])`, employees)
 	return err

@@ -137,7 +137,7 @@ func (p webhookPoll[T]) run(ctx context.Context, db *DB, home string) ([]T, erro
 	}
 
 	var current []webhooks.Active
-	read := rowsInto(&current, scanActive(home), db.byKey(currentWebhooksSQL), home, distinct(companies), p.ofOperator)
+	read := rowsInto(&current, scanActive(home, false), db.byKey(currentWebhooksSQL), home, distinct(companies), p.ofOperator)
 	if err := db.query(ctx, readLane(home), db.withoutWaiting(read)); err != nil {
 		return nil, err
 	}
@@ -150,17 +150,22 @@ func (p webhookPoll[T]) run(ctx context.Context, db *DB, home string) ([]T, erro
 	return list, nil
 }
 
-// scanActive reads a webhook whose company waits after a restore as one without work, so that it costs no more than an idle
-// one. The end of the wait announces the company.
-func scanActive(home string) pgx.RowToFunc[webhooks.Active] {
+// scanActive reads a webhook that waits, after a restore or for an owner to keep it, as one without work. It then costs no more
+// than an idle one, and keeps its position in the feed. The end of the wait announces the company.
+func scanActive(home string, withMaker bool) pgx.RowToFunc[webhooks.Active] {
 	return func(row pgx.CollectableRow) (w webhooks.Active, err error) {
 		var kinds, wait string
 		var test *time.Time
-		err = row.Scan(&w.Company, &w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret, &w.NextSeq, &w.ChangedAt, &test, &w.Behind, &w.Waiting, &wait)
+		var maker webhookMaker
+		columns := []any{&w.Company, &w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret, &w.NextSeq, &w.ChangedAt, &test, &w.Behind, &w.Waiting, &wait}
+		if withMaker {
+			columns = append(columns, &maker.id, &maker.roles)
+		}
+		err = row.Scan(columns...)
 		w.Home = home
 		w.Kinds = strings.Fields(kinds)
 		w.TestAt = valueOf(test)
-		if !statesOfWait(wait).May(state.OwnWebhooks) {
+		if !statesOfWait(wait).May(state.OwnWebhooks) || (withMaker && maker.gone()) {
 			w.Behind = false
 			w.Waiting = false
 			w.TestAt = time.Time{}

@@ -44,9 +44,6 @@ WHERE h.crdb_region = $1::text::crdb_internal_region AND h.moving_from IS NULL`
 		UNION ALL SELECT company_id, changed_at FROM leave_requests AS l WHERE ` + acrossHome + ` AND changed_at > $2 AND ` + leaveEvent + `) AS u
 	GROUP BY company_id`
 
-	noticeHooksSQL = `SELECT w.webhook, w.owner_url, w.kinds, w.secret, CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END
-		FROM webhooks AS w WHERE HERE(w) AND w.url = '' AND w.state <> 'gone' AND strpos(w.kinds, '` + webhooks.NoticePrefix + `') > 0`
-
 	// remindableDaysSQL reads the unfinished days of the dates $4, for everyone if $5 is set, and otherwise for the people $6.
 	remindableDaysSQL = `SELECT d.employee_id, d.work_date, d.document FROM days AS d WHERE HERE(d) AND d.work_date = ANY ($4::date[])
 		AND d.fold_again_at IS NOT NULL AND ($5 OR d.employee_id = ANY ($6::text[]))
@@ -55,6 +52,10 @@ WHERE h.crdb_region = $1::text::crdb_internal_region AND h.moving_from IS NULL`
 	mayHaveOvertime = `d.employee_id IN (SELECT c.employee_id FROM corrections AS c WHERE HERE(c)
 		AND c.work_date = ANY ($4::date[]) AND c.op = 'note' AND ` + acrossEmployees + `)`
 )
+
+var noticeHooksSQL = `SELECT w.webhook, w.owner_url, w.kinds, w.secret, CASE WHEN w.old_until > now() THEN w.old_secret ELSE '' END,
+		` + webhookMakerColumns(`HERE(e)`) + `
+	FROM webhooks AS w WHERE HERE(w) AND w.url = '' AND w.state <> 'gone' AND strpos(w.kinds, '` + webhooks.NoticePrefix + `') > 0`
 
 // WatchedCompanies implements notify.InstantStore.
 func (db *DB) WatchedCompanies(ctx context.Context, home string, since time.Time) (list []notify.Watched, err error) {
@@ -110,7 +111,7 @@ func (db *DB) Audience(ctx context.Context, home, company string, since, now tim
 	return a, err
 }
 
-// readChannels reads people's choices, and the webhooks if the company's states allow them.
+// readChannels reads people's choices, and the webhooks that do not wait.
 func (v *companyView) readChannels(ctx context.Context, a *notify.Audience) error {
 	var employee, document string
 	forEach(v.queue(documentsOfNameSQL, pushDocument), []any{&employee, &document}, func() error {
@@ -121,12 +122,16 @@ func (v *companyView) readChannels(ctx context.Context, a *notify.Audience) erro
 		}
 		return err
 	})
-	into(&a.Hooks, func(row pgx.CollectableRow) (w webhooks.Active, err error) {
-		var kinds string
-		err = row.Scan(&w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret)
+	var w webhooks.Active
+	var kinds string
+	var maker webhookMaker
+	forEach(v.queue(noticeHooksSQL), []any{&w.Name, &w.URL, &kinds, &w.Secret, &w.OldSecret, &maker.id, &maker.roles}, func() error {
 		w.Kinds = strings.Fields(kinds)
-		return w, err
-	}, v.queue(noticeHooksSQL))
+		if !maker.gone() {
+			a.Hooks = append(a.Hooks, w)
+		}
+		return nil
+	})
 	if err := v.tx.Flush(ctx); err != nil || len(a.Hooks) == 0 {
 		return err
 	}

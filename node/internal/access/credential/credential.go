@@ -1,6 +1,7 @@
 // Package credential describes all that lets someone into a company in one form: devices, invitations, passkeys, recovery
 // codes, calendar links, inspectors' links and API keys. Its function Judge says what a credential may do now, and so what
-// ends with what. The package does no I/O, and does not cover signed tokens, of which the database knows nothing.
+// ends with what, and Facts.Waits says whether the reason for a grant still holds. The package does no I/O, and does not cover
+// signed tokens, of which the database knows nothing.
 //
 // Passkeys, recovery codes and links are judged whenever they are used. Sessions cannot be, because a punch must not wait
 // for the database. So the store judges a person's sessions whenever something happens to that person, and writes the
@@ -14,6 +15,8 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 )
 
 // Kind is the kind of a credential. The API shows these values.
@@ -28,6 +31,10 @@ const (
 	Calendar   Kind = "calendar"
 	Inspection Kind = "inspection"
 	Key        Kind = "key"
+
+	// These two let nobody in, but rest on a reason in the same way (see Facts.Waits).
+	Webhook      Kind = "webhook"
+	SelfApproval Kind = "self_approval"
 )
 
 // Proof is how the maker of a credential showed who she was. It is stored, and is empty for most credentials of release 0.4
@@ -80,6 +87,10 @@ type Credential struct {
 	CodeEnds                 time.Time
 	Ends                     time.Time // zero if it does not expire
 	UsedAt                   time.Time // of a key
+
+	// Right and Member are what the subject of a SelfApproval does for herself, and through which a manager may reach her.
+	Right  auth.Action
+	Member board.Member
 }
 
 // IsSession reports whether the credential is a device, or a code that will become one.

@@ -61,6 +61,11 @@ type Facts struct {
 	// Sessions has the live sessions of the holders by their Digest, among which the roots are found.
 	Sessions map[string]*Credential
 	Events   map[string]Event
+
+	// Unreviewed is the time of a restore after which nobody has reviewed the company's access, or zero.
+	Unreviewed time.Time
+	// Confirmed says that an owner has confirmed self-approval, and that nobody has got a role since.
+	Confirmed bool
 }
 
 // Verdict is what a credential may do now.
@@ -69,8 +74,6 @@ type Verdict struct {
 	// Roles and Team are those of the session that the credential is or can begin, as in enrol.Session.
 	Roles, Team string
 	Until       time.Time // zero if the credential does not expire
-	// Orphaned says that a key's sponsor is no longer an owner, so that the other owners should keep or end the key.
-	Orphaned bool
 }
 
 // Judge returns what a credential may do now.
@@ -81,7 +84,7 @@ type Verdict struct {
 //	passkey, calendar   with a sign-out, and with the employment in which it was made
 //	recovery code       likewise, and with the role owner
 //	inspector's link    when its maker is signed out or is no longer an owner
-//	API key             with nothing else, because it belongs to the company
+//	API key             with nothing else, because it belongs to the company, but it can wait (see Facts.Waits)
 func Judge(c *Credential, f *Facts) Verdict {
 	var v Verdict
 	switch c.Kind {
@@ -93,7 +96,6 @@ func Judge(c *Credential, f *Facts) Verdict {
 		v.Ended = c.Maker == erased || f.wasDemoted(c.Maker) || f.revokedSince(c.Maker, manager, c.MadeAt)
 	case Key:
 		v.Roles = c.Roles
-		v.Orphaned = c.Sponsor != "" && !f.isOwner(c.Sponsor)
 	default: // a kind from a later release is left alone
 	}
 	if c.Root != "" {

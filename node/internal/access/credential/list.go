@@ -43,6 +43,8 @@ type Listed struct {
 	EndsAt    time.Time `json:"ends_at,omitzero"`
 	UsedAt    time.Time `json:"used_at,omitzero"`
 	Orphaned  bool      `json:"orphaned,omitzero"`
+	Waits     Wait      `json:"waits,omitempty"`
+	Left      bool      `json:"left,omitzero"` // its holder's employment has ended
 }
 
 // Named is a subject, with its name if it is on the roster.
@@ -73,8 +75,10 @@ func (f *Facts) Describe(c *Credential) Listed {
 	v := Judge(c, f)
 	l := Listed{
 		ID: c.ID(), Kind: c.Kind, Label: c.Label, For: f.named(c.Subject), MadeBy: f.named(c.Maker), Proof: c.Proof,
-		MadeAt: c.MadeAt.UTC(), EndsAt: v.Until.UTC(), UsedAt: c.UsedAt.UTC(), Orphaned: v.Orphaned,
+		MadeAt: c.MadeAt.UTC(), EndsAt: v.Until.UTC(), UsedAt: c.UsedAt.UTC(), Waits: f.Waits(c),
+		Left: f.People[c.Subject].HasLeft(f.Now),
 	}
+	l.Orphaned = l.Waits == OwnerRemoved
 	if c.Proof.own() || c.Kind == Calendar {
 		l.InvitedBy = l.MadeBy
 		l.MadeBy = l.For
@@ -86,6 +90,7 @@ func (f *Facts) Describe(c *Credential) Listed {
 	}
 	if role == kiosk {
 		l.For.Name = ""
+		l.Left = false
 	}
 	switch c.Kind {
 	case Device:
@@ -98,7 +103,7 @@ func (f *Facts) Describe(c *Credential) Listed {
 			l.KeptBy = f.named(c.Sponsor)
 		}
 		return l
-	case Calendar, Inspection:
+	case Calendar, Inspection, Webhook, SelfApproval:
 		return l
 	case Passkey, Recovery:
 	}

@@ -333,6 +333,8 @@ var Table = map[string]Right{
 			"PUT /v1/api-keys/{id}/keeper":       noKey,
 			"PUT /v1/company/closing-request":    noKey,
 			"GET /v1/company/export":             noKey,
+			"GET /v1/company/self-approval":      noKey,
+			"PUT /v1/company/self-approval":      noKey,
 			"PUT /v1/company/sign-in":            noKey,
 			"GET /v1/company/states":             noKey,
 			"GET /v1/company/upgrades":           noKey,

@@ -70,7 +70,7 @@ paths:
       tags: [Credentials]
       summary: Keep a key whose maker is no longer an owner
       description: |
-        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`.
+        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`, and works again.
       parameters:
         - {name: id, in: path, required: true, description: The `id` of the key's credential., schema: {type: string}}
       requestBody:
@@ -80,6 +80,55 @@ paths:
             schema: {type: object, additionalProperties: false}
       responses:
         "204": {description: The key is kept.}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/company/self-approval:
+    get:
+      operationId: readSelfApproval
+      tags: [Credentials]
+      summary: Whether self-approval waits for an owner's answer
+      description: |
+        For owners and operators. The setting `self_approval` applies to a change that nobody else on the roster could make or
+        approve. For all other changes it needs an owner's confirmation, which lasts until somebody else gets a role. Turning the
+        setting on while several people have roles confirms it too.
+      responses:
+        "200":
+          description: The state, and the people whom an answer covers.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [state, people]
+                properties:
+                  state: {type: string, enum: ["off", alone, asks, confirmed, declined], description: "`alone`: at most one person has a role."}
+                  people:
+                    type: array
+                    description: The owners, managers and payroll clerks on the roster who have not left.
+                    items: {$ref: "#/components/schemas/NamedSubject"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: answerSelfApproval
+      tags: [Credentials]
+      summary: Confirm or decline self-approval
+      description: |
+        For owners and operators. A confirmation also covers the managers and clerks whose role comes from a link, a code or an
+        identity provider. It is refused with `upgrading` until the company's `features` have `self_approval`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [people, confirmed]
+              properties:
+                people:
+                  type: array
+                  description: The ids of the `people` that were read. If somebody has got a role since, the status is 409.
+                  items: {$ref: "#/components/schemas/EmployeeID"}
+                confirmed: {type: boolean}
+      responses:
+        "204": {description: The answer is stored.}
         default: {$ref: "#/components/responses/Refused"}
 components:
   schemas:
@@ -134,4 +183,10 @@ components:
         made_at: {type: string, format: date-time}
         ends_at: {type: string, format: date-time, description: Absent if the credential does not expire.}
         used_at: {type: string, format: date-time, description: "When a key was last used, to within an hour."}
-        orphaned: {type: boolean, description: "The key's maker or keeper is no longer an owner, so an owner should keep or end it."}
+        orphaned: {type: boolean, description: "The key's maker or keeper is no longer an owner, so it only records punches until an owner keeps it."}
+        waits:
+          type: string
+          description: |
+            Why a key or an inspector's link gets 503 `awaits_review`. `owner_removed`: the key is `orphaned`. `restored`: it is from
+            before a restore that no owner or operator has reviewed.
+        left: {type: boolean, description: "Its holder's employment has ended, so a device can only deliver its last punches."}

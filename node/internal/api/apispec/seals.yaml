@@ -125,6 +125,11 @@ paths:
                 from: {type: string, format: date}
                 to: {type: string, format: date}
                 sites: {type: array, maxItems: 20, items: {type: string}, description: None for the whole company.}
+                sealed_files:
+                  type: boolean
+                  description: |
+                    Also offers the sealed files, which show a person's other sites and some days around the period. It is false by
+                    default, and refused with `upgrading` until the company's `features` have `sealed_files`.
                 days: {type: integer, minimum: 1, maximum: 90, description: How long the link lasts.}
       responses:
         "201":
@@ -153,13 +158,13 @@ paths:
       summary: What an inspector's link grants
       description: |
         The routes below this path take the link's key as their bearer token, and log each use. A wrong, expired or ended
-        link gets 404.
+        link gets 404. After a restore, an older link gets 503 `awaits_review` until an owner or an operator has reviewed the access.
       security: []
       parameters:
         - {name: company, in: query, required: true, schema: {type: string}}
       responses:
         "200":
-          description: The link, with the closed periods that lie wholly within its dates.
+          description: The link. If it has `sealed_files`, `periods` are the closed periods that lie wholly within its dates.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Inspection"}
@@ -190,7 +195,7 @@ paths:
       operationId: inspectStatements
       tags: [Seals]
       summary: The sealed file of a period for an inspector
-      description: Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
+      description: A link without `sealed_files` gets 403. Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
       security: []
       parameters:
         - {name: period, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
@@ -497,7 +502,9 @@ components:
         from: {type: string, format: date}
         to: {type: string, format: date}
         sites: {type: array, items: {type: string}}
+        sealed_files: {type: boolean}
         expires_at: {type: string, format: date-time}
+        waits: {type: string, description: "In an owner's list, `restored` if the link waits for the review after a restore."}
     InspectionUse:
       type: object
       required: [id, label, what, at]

@@ -156,7 +156,7 @@ components:
         made_by: {type: string, description: "Who chose the URL, at `made_at`. It is missing once that person has been erased."}
         made_by_name: {type: string, description: "That person's name in the roster, in lists only."}
         made_at: {type: string, format: date-time}
-        orphaned: {type: boolean, description: "Its maker is no longer an owner, so an owner should save it again or remove it."}
+        orphaned: {type: boolean, description: "Its maker is no longer an owner, so it sends nothing until an owner saves it again. It then sends the changes that it has missed."}
         waiting: {type: integer, description: How many changes wait for another attempt.}
         given_up: {type: integer, description: How many changes are no longer retried.}
         testing: {type: boolean, description: A test delivery has been asked for and has no result yet.}

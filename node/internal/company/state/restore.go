@@ -61,6 +61,15 @@ func (r *Reviews) Awaited() []Owner {
 	return slices.DeleteFunc(slices.Clone(r.Owners), func(o Owner) bool { return o.Reviewed.Equal(r.Restore()) })
 }
 
+// Unreviewed returns the restore after which neither an owner nor an operator has confirmed a review, or zero. One owner's word
+// is enough for keys and links, because an owner whom the restore has brought back could make new ones anyway.
+func (r *Reviews) Unreviewed() time.Time {
+	if r.Done.Equal(r.Restore()) || len(r.Awaited()) < len(r.Owners) {
+		return time.Time{}
+	}
+	return r.Restore()
+}
+
 // IsOwner reports whether an employee is a present owner.
 func (r *Reviews) IsOwner(employee string) bool { return hasOwner(r.Owners, employee) }
 

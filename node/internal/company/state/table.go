@@ -27,12 +27,14 @@ const (
 	Mail              Action = "send e-mail, push messages and notices"
 	OwnWebhooks       Action = "send to its own webhooks"
 	OperatorsWebhooks Action = "send to an operator's webhooks"
+	// OldGrants is also allowed as soon as one owner or an operator has confirmed the review (see Reviews.Unreviewed).
+	OldGrants Action = "answer API keys and inspectors' links from before a restore"
 	// Delete covers retention and the erasure of people or of the company.
 	Delete Action = "delete"
 )
 
 // Actions lists all actions.
-var Actions = []Action{Punch, Read, Edit, Fold, AddDays, Complete, Mail, OwnWebhooks, OperatorsWebhooks, Delete}
+var Actions = []Action{Punch, Read, Edit, Fold, AddDays, Complete, Mail, OwnWebhooks, OperatorsWebhooks, OldGrants, Delete}
 
 // Name is the name of a state, as the API and the commands show it.
 type Name string
@@ -44,7 +46,7 @@ const (
 	Recovering Name = "recovering"
 	// Restored lasts until every present owner has confirmed the review of access.
 	Restored Name = "restored"
-	// Released replaces Restored when an operator lets the company's webhooks go on without that review.
+	// Released replaces Restored when an operator lets the company's webhooks, keys and links go on without that review.
 	Released  Name = "released"
 	Suspended Name = "suspended"
 	Closed    Name = "closed"
@@ -81,10 +83,10 @@ var Table = []Row{
 	},
 	{
 		// A webhook may have been removed, or a retention lifted, after the backup.
-		Recovering, []Action{OwnWebhooks, OperatorsWebhooks, Delete},
+		Recovering, []Action{OwnWebhooks, OperatorsWebhooks, OldGrants, Delete},
 		punch.Error{Code: punch.Unavailable, Message: "the database was restored, so webhooks and deleting wait for `punchclock company complete`"},
 	},
-	{Restored, []Action{OwnWebhooks, Delete}, awaitsReview},
+	{Restored, []Action{OwnWebhooks, OldGrants, Delete}, awaitsReview},
 	{Released, []Action{Delete}, awaitsReview},
 	{
 		// A row that was written in the new home while the old one still has its key would stop the move. The company's lock

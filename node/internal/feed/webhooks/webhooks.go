@@ -55,7 +55,7 @@ type Webhook struct {
 	MadeBy     string    `json:"made_by,omitempty"`
 	MadeByName string    `json:"made_by_name,omitempty"`
 	MadeAt     time.Time `json:"made_at,omitzero"`
-	Orphaned   bool      `json:"orphaned,omitzero"` // its maker is no longer an owner
+	Orphaned   bool      `json:"orphaned,omitzero"` // it sends nothing, because its maker is no longer an owner
 	Waiting    int       `json:"waiting"`
 	GivenUp    int       `json:"given_up"`
 	TestAt     time.Time `json:"-"` // when a test delivery was last asked for
@@ -158,6 +158,9 @@ func (r *Request) change(w Webhook) (Webhook, error) {
 func (r *Request) test(w Webhook) (Webhook, error) {
 	if w.Disabled {
 		return Webhook{}, punch.Errorf(punch.Conflict, "the webhook %s is disabled because its receiver answered 410: save it again to resume it", w.Name)
+	}
+	if w.Orphaned {
+		return Webhook{}, punch.Errorf(punch.Conflict, "the webhook %s waits because its maker is no longer an owner: save it again to keep it", w.Name)
 	}
 	if wait := w.TestAt.Add(TestInterval).Sub(r.At); wait > 0 {
 		return Webhook{}, punch.Retryable(punch.RateLimited, wait, "this webhook was tested a moment ago; retry after the time in Retry-After", nil)

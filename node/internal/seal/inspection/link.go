@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/text/usertext"
 	"github.com/punchclock/punchclock/node/punch"
 )
@@ -33,6 +34,9 @@ type Grant struct {
 	From  attendance.Date `json:"from"`
 	To    attendance.Date `json:"to"`
 	Sites []string        `json:"sites,omitempty"` // empty for the whole company
+	// SealedFiles offers the files of sealed periods. A statement can be verified only as a whole, so it also shows a person's
+	// punches at other sites, and those around the period.
+	SealedFiles bool `json:"sealed_files,omitzero"`
 }
 
 // Link is a Grant for whoever has its key.
@@ -41,6 +45,8 @@ type Link struct {
 	Grant
 	ExpiresAt time.Time `json:"expires_at"`
 	Hash      string    `json:"hash,omitempty"`
+	// Waits is derived whenever the link is read.
+	Waits credential.Wait `json:"-"`
 }
 
 // Links is the stored document that holds all of a company's links.
@@ -124,11 +130,11 @@ func ErrNoLink() error {
 	return punch.Errorf(punch.NotFound, "this link is wrong, has expired or was ended; ask the company for a new one")
 }
 
-// Find returns the active link with a key.
+// Find returns the active link with a key. Only the holder of that key learns that a link waits.
 func (all *Links) Find(key string, now time.Time) (Link, error) {
 	for _, l := range all.Active(now) {
 		if subtle.ConstantTimeCompare([]byte(l.Hash), []byte(hashOf(key))) == 1 {
-			return l, nil
+			return l, l.Waits.Refusal()
 		}
 	}
 	return Link{}, ErrNoLink()
@@ -136,6 +142,14 @@ func (all *Links) Find(key string, now time.Time) (Link, error) {
 
 // Covers reports whether the link shows all of some dates.
 func (g *Grant) Covers(from, to attendance.Date) bool { return g.From <= from && to <= g.To }
+
+// CheckFiles refuses the sealed files to a link whose maker has not included them.
+func (g *Grant) CheckFiles() error {
+	if !g.SealedFiles {
+		return &punch.Error{Code: punch.Forbidden, Field: "sealed_files", Message: "this link does not include sealed files; ask the company for one that does"}
+	}
+	return nil
+}
 
 func (g *Grant) shows(sites []string) bool {
 	return len(g.Sites) == 0 || slices.ContainsFunc(sites, func(s string) bool { return slices.Contains(g.Sites, s) })
