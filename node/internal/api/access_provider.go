@@ -3,6 +3,7 @@ package api
 import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/provider"
+	"github.com/punchclock/punchclock/node/internal/access/signin"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -42,9 +43,14 @@ func (a *API) exchangeGrant(c *call, p *provider.Provider) (any, error) {
 		return tokens, err
 	}
 	// The code is spent, so the caller gets the tokens even if they cannot be checked right now.
-	if _, err := a.deps.Auth.Verify(c.ctx, tokens.Token); punch.CodeOf(err) == punch.Unauthenticated {
+	caller, err := a.deps.Auth.Verify(c.ctx, tokens.Token)
+	if punch.CodeOf(err) == punch.Unauthenticated {
 		a.deps.Log.InfoContext(c.ctx, "sign-in refused", "provider", p.ID, "error", err)
 		return nil, access.RefuseAccount(err)
+	}
+	// Only a new sign-in comes here. A leaver's device goes on refreshing its token, so that it can deliver its punches.
+	if err == nil && punch.CodeOf(a.deps.Leavers.Check(c.ctx, caller, c.at)) == punch.Forbidden {
+		return nil, signin.ErrLeft
 	}
 	return tokens, nil
 }

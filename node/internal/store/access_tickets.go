@@ -45,8 +45,7 @@ func scanSignInPerson(row pgx.CollectableRow) (p signin.Employee, err error) {
 	if p.Periods, err = employment.Parse(time.Time{}, valueOf(last), gaps); err != nil {
 		return p, err
 	}
-	end := p.Periods.EndAt(time.Now())
-	p.Left = !end.IsZero() && !end.After(time.Now())
+	p.Left = p.Holder().HasLeft(time.Now())
 	p.Grant = access.Parse(roles, team)
 	return p, nil
 }
@@ -146,7 +145,7 @@ func (db *DB) OfferToCredential(ctx context.Context, c signin.Credential, code s
 // it queues an e-mail about the new device. The new session is judged like any other, and may push out the person's oldest.
 func (db *DB) redeemCode(ctx context.Context, v *companyView, s *enrol.Session, code, device string) error {
 	var known bool
-	var facts signin.Facts
+	facts := signin.Facts{Now: time.Now()}
 	v.queueDocument(signInDocument, &facts.Policy)
 	v.queueSignInPeople(&facts.People, s.Subject)
 	mailed := queueMailedCode(v, s.Subject, code)

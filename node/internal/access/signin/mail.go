@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
+	"errors"
 	"fmt"
 	"math/big"
 	"slices"
@@ -93,7 +94,12 @@ func (s *Service) sendIfKnown(ctx context.Context, l Letter) error {
 		if h.Suspended {
 			return Ticket{}, Refused()
 		}
-		return Ticket{Company: h.Company, Subject: cmp.Or(h.Employees...)}, s.CheckAddress(ctx, h, address)
+		// A leaver gets her code too, because she can be told why she cannot sign in only once she has proved the address.
+		err := s.CheckAddress(ctx, h, address)
+		if errors.Is(err, ErrLeft) {
+			err = nil
+		}
+		return Ticket{Company: h.Company, Subject: cmp.Or(h.Employees...)}, err
 	})
 	switch {
 	case err == nil:
@@ -140,6 +146,7 @@ func eachCompany(ctx context.Context, companies []Holders, do func(context.Conte
 	defer cancel()
 	tickets := make([]Ticket, len(companies))
 	failures := make([]error, len(companies))
+	refusals := make([]error, len(companies))
 	var work routine.Group
 	for i, h := range companies {
 		work.Go(func() error {
@@ -147,6 +154,8 @@ func eachCompany(ctx context.Context, companies []Holders, do func(context.Conte
 				tickets[i] = o
 			} else if !final(err) {
 				failures[i] = err
+			} else if errors.Is(err, ErrLeft) {
+				refusals[i] = err
 			}
 			return nil
 		})
@@ -155,7 +164,7 @@ func eachCompany(ctx context.Context, companies []Holders, do func(context.Conte
 		return nil, panicked
 	}
 	if tickets = slices.DeleteFunc(tickets, func(o Ticket) bool { return o.Company == "" }); len(tickets) == 0 {
-		return nil, cmp.Or(append(failures, Refused())...)
+		return nil, cmp.Or(slices.Concat(failures, refusals, []error{Refused()})...)
 	}
 	return tickets, nil
 }

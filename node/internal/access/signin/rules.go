@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
@@ -41,6 +42,13 @@ func (by Caller) CheckPolicyChange(next Policy) error {
 	return nil
 }
 
+// ErrLeft tells someone who has proved who she is why she gets no session. The sessions that she has stay, so that her devices
+// can deliver their punches.
+var ErrLeft error = &punch.Error{
+	Code: punch.Forbidden, Field: "active_to",
+	Message: "your employment has ended, so you cannot sign in; if that is wrong, ask a manager to correct the roster",
+}
+
 // Employee is what the roster says about someone who signs in.
 type Employee struct {
 	ID, Name, Email string
@@ -49,6 +57,11 @@ type Employee struct {
 	Left      bool
 	Grant     access.Grant
 	Periods   employment.Periods
+}
+
+// leftForGood is false for someone whose return is planned, because she may use her invitation early, as a new employee may.
+func (e Employee) leftForGood(now time.Time) bool {
+	return e.Left && !slices.ContainsFunc(e.Periods, func(p attendance.Employment) bool { return p.From.After(now) })
 }
 
 // Holder returns the employee as the holder or the maker of a credential.
@@ -84,8 +97,11 @@ func (f *Facts) fullSession() Session {
 
 // CheckTicket returns an error unless a code for the session may be made now.
 func (f *Facts) CheckTicket(s *Session) error {
-	if f.Person().Left || s.Subject == "" {
+	switch {
+	case s.Subject == "":
 		return Refused()
+	case f.Person().Left:
+		return ErrLeft
 	}
 	return f.Policy.check()
 }
@@ -104,13 +120,17 @@ func (f *Facts) Describe(s *enrol.Session, code string) Ticket {
 }
 
 // ForAddress narrows the facts to the person who signs in with an address, which is given as its digest. If nobody may, it
-// also returns an error, and People has all who have the address.
+// also returns an error, and People has all who have the address and have not left.
 //
 // A shared address belongs to its only privileged holder, so that a manager cannot lock out an owner by copying it to
 // another record. If it is confirmed for one of the others too, several people really read the mailbox. It then counts as
 // unconfirmed, and so carries no roles.
 func (f Facts) ForAddress(address string) (Facts, error) {
-	f.People = slices.DeleteFunc(slices.Clone(f.People), func(p Employee) bool { return p.Left || AddressDigest(p.Email) != address })
+	all := slices.DeleteFunc(slices.Clone(f.People), func(p Employee) bool { return AddressDigest(p.Email) != address })
+	f.People = slices.DeleteFunc(slices.Clone(all), func(p Employee) bool { return p.Left })
+	if len(f.People) == 0 && len(all) > 0 {
+		return f, ErrLeft
+	}
 	holders := slices.Clone(f.People)
 	if len(holders) > 1 {
 		holders = slices.DeleteFunc(holders, func(p Employee) bool { return !p.Grant.Privileged() })
@@ -158,6 +178,9 @@ const (
 func (f *Facts) Redeem(s enrol.Session, via Delivery) (enrol.Session, error) {
 	if via == MailedToFormerAddress {
 		return s, Refused()
+	}
+	if s.Role != "kiosk" && f.Person().leftForGood(f.Now) { // a kiosk may have the same name as a person
+		return s, ErrLeft
 	}
 	if via == Mailed && !f.Person().Confirmed {
 		s.Roles = ""

@@ -95,6 +95,9 @@ func (w *WaysIn) works(c StoredCredential) bool {
 // SessionByCredential returns the session of someone who has proved that she holds a passkey or a recovery code.
 func (w *WaysIn) SessionByCredential(digest string) (Session, error) {
 	for _, c := range w.Credentials {
+		if c.Digest == digest && w.Person().Left {
+			return Session{}, ErrLeft
+		}
 		if c.Digest == digest && w.works(c) {
 			s := w.sessionFrom(c.Lineage)
 			s.Proof = credential.Proof(c.Kind) // these proofs are named after their kinds
