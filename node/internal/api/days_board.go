@@ -1,6 +1,7 @@
 package api
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -156,9 +157,15 @@ func (a *API) board(c *call) (reply, error) {
 }
 
 func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.Counts) wireBoard {
+	// Someone whose last day is entered afterwards keeps her stored days, although she no longer belongs on those boards. The
+	// counts may be shared with other requests.
+	hidden := func(status attendance.Status) bool { return status == attendance.NotEmployed && q.Status != status }
+	shown := *counts
+	shown.ByStatus = maps.Clone(counts.ByStatus)
+	maps.DeleteFunc(shown.ByStatus, func(status attendance.Status, _ int) bool { return hidden(status) })
 	body := wireBoard{
 		Date: q.Date, Zone: co.On(q.Date).Zone, wireComplete: co.waitingFor(sitesOfBoard(q, page), q.Date).complete(q.Date),
-		Counts: counts.ByStatus, NotFolded: counts.NotFolded, Late: counts.Late, Total: totalOf(counts), Employees: make([]wireBoardRow, len(page.Rows)),
+		Counts: shown.ByStatus, NotFolded: shown.NotFolded, Late: shown.Late, Total: totalOf(&shown), Employees: make([]wireBoardRow, 0, len(page.Rows)),
 	}
 	bySites := make(map[string][]wireSource)
 	silent := func(d *attendance.Day) []wireSource {
@@ -169,7 +176,9 @@ func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.C
 		return bySites[key]
 	}
 	for i := range page.Rows {
-		body.Employees[i] = newWireBoardRow(&page.Rows[i], silent)
+		if row := newWireBoardRow(&page.Rows[i], silent); !hidden(row.Status) {
+			body.Employees = append(body.Employees, row)
+		}
 	}
 	if page.More {
 		body.Next = nextAfter(page.Rows[len(page.Rows)-1].Employee)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -33,7 +35,37 @@ func (db *DB) Board(ctx context.Context, home string, q board.Query, look board.
 		}
 		return err
 	})
+	if err == nil {
+		err = db.nameLeavers(ctx, home, q.Company, look, page.Rows)
+	}
 	return page, age, err
+}
+
+// nameLeavers completes the rows of people who have punched outside their employment. The statement of a whole board joins only
+// the employed, which lets it stop after one page of the roster.
+func (db *DB) nameLeavers(ctx context.Context, home, company string, look board.Look, rows []board.Row) error {
+	nameless := make(map[string]*board.Row)
+	for i := range rows {
+		if r := &rows[i]; !r.Rostered && r.Day != nil && slices.Contains(r.Day.Marks, attendance.MarkNotEmployed) {
+			nameless[r.Employee] = r
+		}
+	}
+	if len(nameless) == 0 {
+		return nil
+	}
+	_, err := db.readCompany(ctx, home, company, look, func(_ context.Context, v *companyView) error {
+		var id, name, team string
+		found := v.queue(`SELECT e.employee_id, e.name, e.team FROM employees AS e WHERE HERE(e) AND `+namedPeople, slices.Sorted(maps.Keys(nameless)))
+		forEach(found, []any{&id, &name, &team}, func() error {
+			r := nameless[id]
+			r.Name = name
+			r.Team = team
+			r.Rostered = true
+			return nil
+		})
+		return nil
+	})
+	return err
 }
 
 // employed is the condition that an employee of the roster is employed on the date $4, in any time zone.

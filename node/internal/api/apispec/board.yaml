@@ -9,7 +9,8 @@ paths:
         counts are of the whole company or of a team, whatever the page holds, and may be some seconds older than the
         page. An employee without a derived day has the status `not_known_yet` and `folded` false. `counts` leaves such
         employees out: `not_folded` counts them. A filter by status does not find them either. With `team`
-        the page has employees of the roster alone.
+        the page has employees of the roster alone. People with the status `not_employed` are listed and counted only if `status`
+        asks for them, so a page with `next` can be short or empty.
       parameters:
         - name: date
           in: query
