@@ -5,7 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
+	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/install/companies"
+	"github.com/punchclock/punchclock/node/internal/store"
 	"github.com/punchclock/punchclock/region"
 )
 
@@ -49,7 +53,10 @@ func (c *adoptCommand) Run(ctx context.Context, out io.Writer) error {
 		}
 	}
 
-	var failed []error
+	var refused, failed []error
+	if !c.GiveUp {
+		list, refused = c.copyTombstones(ctx, out, db, old, list)
+	}
 	for _, id := range list {
 		if c.GiveUp {
 			if err := db.Return(ctx, old, id); err != nil {
@@ -74,5 +81,28 @@ func (c *adoptCommand) Run(ctx context.Context, out io.Writer) error {
 		fmt.Fprintln(out, "if the old deployment sealed pay periods, add the lines of its --seal-key-file to that of the new nodes:",
 			"sealing cannot continue without at least their public keys")
 	}
-	return errors.Join(failed...)
+	return errors.Join(append(refused, failed...)...)
+}
+
+// copyTombstones copies what is left of erased companies, and returns the other companies of the list. It takes all of them even
+// if some companies are named, because a deployment that is moved in portions would otherwise never get them.
+func (c *adoptCommand) copyTombstones(ctx context.Context, out io.Writer, db, old *store.DB, list []string) (others []string, failed []error) {
+	var erased []store.Company
+	err := companies.Each(ctx, old, func(company store.Company) {
+		if company.Suspended && state.OfSuspension(company.Reason) == state.Erased {
+			erased = append(erased, company)
+		}
+	})
+	if err != nil {
+		return nil, []error{fmt.Errorf("list the erased companies: %w", err)}
+	}
+	for _, company := range erased {
+		list = slices.DeleteFunc(list, func(id string) bool { return id == company.ID })
+		if err := db.AdoptTombstone(ctx, company, region.Name(c.Home)); err != nil {
+			failed = append(failed, err)
+			continue
+		}
+		fmt.Fprintf(out, "company %s was erased, and its id stays refused\n", company.ID)
+	}
+	return list, failed
 }

@@ -107,6 +107,24 @@ func (db *DB) Adopt(ctx context.Context, old *DB, id string, home region.Name) (
 	return copied, nil
 }
 
+// AdoptTombstone copies the row that an erased company has left in another deployment. The signed links of its people may be
+// valid here too, and would open a new company that took its id. It is safe to repeat.
+func (db *DB) AdoptTombstone(ctx context.Context, erased Company, home region.Name) error {
+	return db.transaction(ctx, controlLane, func(ctx context.Context, tx pgx.Tx) error {
+		switch here, err := oneCompany(ctx, tx, erased.ID); {
+		case punch.CodeOf(err) == punch.UnknownCompany:
+		case err != nil, here.states(time.Now()).Has(state.Erased):
+			return err
+		default:
+			return punch.Errorf(punch.Conflict, "company %s was erased in the old deployment, but the new one has a company with that id, "+
+				"which the erased company's links would open: remove them from the new nodes' --token-jwks with `punchclock link revoke`", erased.ID)
+		}
+		_, err := tx.Exec(ctx, insertCopySQL, erased.ID, erased.Name, string(home), erased.Epoch+copyAhead, erased.Version+copyAhead,
+			erased.TimeZone, erased.CreatedAt, state.ErasedReason, 0)
+		return err
+	})
+}
+
 // stepDone logs a step under its name in node/internal/cluster/rehome/testdata/homes.pml. The tests stop a run at these lines.
 func (db *DB) stepDone(ctx context.Context, company, step, table string) {
 	db.log.DebugContext(ctx, "migrate-from has finished a step", "company", company, "step", step, "table", table)
@@ -291,6 +309,10 @@ func (db *DB) openFence(ctx context.Context, id, reason string, check func(Compa
 	return c, err
 }
 
+const insertCopySQL = `INSERT INTO companies
+	(company_id, name, home_region, epoch, version, time_zone, created_at, suspended, suspension_reason, rate_limit)
+	VALUES ($1, $2, $3::text::crdb_internal_region, $4, $5, $6, $7, true, $8, nullif($9::int8, 0))`
+
 // receive creates the company in the new database, suspended and without a fence. It replaces the copy of an earlier run,
 // which may have another home, and the row that the company left behind if it is moving back.
 func (db *DB) receive(ctx context.Context, c Company) error {
@@ -298,9 +320,7 @@ func (db *DB) receive(ctx context.Context, c Company) error {
 		if err := dropCopy(ctx, tx, c, arriving, adopting, handedOver); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, `INSERT INTO companies
-			(company_id, name, home_region, epoch, version, time_zone, created_at, suspended, suspension_reason, rate_limit)
-			VALUES ($1, $2, $3::text::crdb_internal_region, $4, $5, $6, $7, true, $8, nullif($9::int8, 0))`,
+		_, err := tx.Exec(ctx, insertCopySQL,
 			c.ID, c.Name, c.HomeRegion, c.Epoch+copyAhead, c.Version+copyAhead, c.TimeZone, c.CreatedAt, arriving, c.RateLimit)
 		return err
 	})
