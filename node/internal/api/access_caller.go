@@ -55,7 +55,7 @@ func (a *API) checkEmployed(rt *route, c *call) error {
 func (a *API) applyRoster(c *call) error {
 	ctx, cancel := a.cfg.Tempo.WithTimeout(c.ctx, readDeadline)
 	defer cancel()
-	if err := a.checkKey(ctx, c); err != nil {
+	if err := a.checkReason(ctx, c); err != nil {
 		return err
 	}
 	if err := a.deps.Leavers.Check(ctx, c.caller, a.deps.Clock()); err != nil {

@@ -8,10 +8,13 @@ import (
 )
 
 func (a *API) listCredentials(c *call) (reply, error) {
-	p := c.parameters("subject", "cursor")
-	q := credential.Query{Company: c.caller.Company, Subject: p.text("subject"), After: p.cursor()}
+	p := c.parameters("subject", "sponsor", "cursor")
+	q := credential.Query{Company: c.caller.Company, Subject: p.text("subject"), Sponsor: p.text("sponsor"), After: p.cursor()}
 	if q.Subject != "" && !punch.ValidEmployee(q.Subject) {
 		p.fail(punch.InvalidField("subject", punch.EmployeeRule))
+	}
+	if q.Sponsor != "" && (!punch.ValidEmployee(q.Sponsor) || q.Subject != "") {
+		p.fail(punch.InvalidField("sponsor", "must be an owner's id, and cannot be combined with subject"))
 	}
 	if p.err != nil {
 		return reply{}, p.err

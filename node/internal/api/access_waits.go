@@ -6,21 +6,27 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
+	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 )
 
-// checkKey refuses an API key whose reason no longer holds. Punches never come here.
-func (a *API) checkKey(ctx context.Context, c *call) error {
-	digest, isKey := apikey.Digest(bearer(c.r))
-	if !isKey {
+// checkReason refuses an API key, or the session of an owner's code for payroll, whose reason no longer holds. Punches never
+// come here.
+func (a *API) checkReason(ctx context.Context, c *call) error {
+	digest, canWait := apikey.Digest(bearer(c.r))
+	if c.caller.Role == auth.Payroll && c.caller.Sponsor != "" {
+		digest, canWait = enrol.TokenDigest(bearer(c.r))
+	}
+	if !canWait {
 		return nil
 	}
 	var wait credential.Wait
 	err := a.deps.Homes.AtHome(ctx, c.caller.Company, func(home string) (err error) {
-		wait, err = a.store.KeyWait(ctx, home, c.caller.Company, digest)
+		wait, err = a.store.TokenWait(ctx, home, c.caller.Company, digest)
 		return err
 	})
 	if err != nil {

@@ -55,19 +55,28 @@ func (db *DB) AddKey(ctx context.Context, by access.Actor, key *credential.Crede
 	return listed, err
 }
 
-// KeepKey makes the actor the sponsor of a key. The key's maker stays, because she has seen the key and the new sponsor has
-// not.
+// KeepKey makes the actor the sponsor of a key, or of a code for payroll. Its maker stays, because she has seen it and the new
+// sponsor has not.
 func (db *DB) KeepKey(ctx context.Context, by access.Actor, id string) error {
 	keeper, _ := by.Maker()
 	return db.changeKeys(ctx, by, func(ctx context.Context, l *credentialLoader) error {
+		if subject := credential.SubjectOf(id); subject != "" {
+			l.queueSessionsOf(subject)
+			if err := l.v.tx.Flush(ctx); err != nil {
+				return err
+			}
+		}
 		key := l.find(id)
-		if key == nil {
-			return punch.Errorf(punch.NotFound, "there is no such API key; it may have ended already")
+		if key == nil || (key.Kind != credential.Key && (!key.OfPayroll() || key.Root != "")) {
+			return punch.Errorf(punch.NotFound, "there is no such API key or code for payroll; it may have ended already")
 		}
 		if key.Sponsor == keeper {
 			return nil
 		}
 		l.v.tx.Queue(`UPDATE sessions SET sponsor = $2 WHERE code = $1`, key.Digest, keeper)
+		if key.OfPayroll() { // keeping a code grants as much as making it
+			return auditSessionAt(ctx, by, l.v.tx, l.v.home, madeCode, &enrol.Session{Role: key.Role, Subject: key.Subject, Ends: key.Ends})
+		}
 		return l.v.auditKey(ctx, by, key, "kept")
 	})
 }

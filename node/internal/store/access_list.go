@@ -26,6 +26,8 @@ func (db *DB) Credentials(ctx context.Context, home string, q credential.Query) 
 		switch {
 		case q.OnlyKeys:
 			l.queueKeys()
+		case q.Sponsor != "":
+			l.queueSessions(`role IN ('key', 'payroll') AND root = '' AND sponsor = $2 ORDER BY role, subject, began_at`, q.Sponsor)
 		case q.Subject != "":
 			l.queueListed(q.Subject)
 		default:

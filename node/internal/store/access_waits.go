@@ -17,9 +17,9 @@ import (
 
 // This file loads the facts of credential.Facts.Waits.
 
-// KeyWait returns why the API key with a digest waits, if it does. Nodes cannot cache that with the key, because neither a
-// demotion nor a restore changes the key's row.
-func (db *DB) KeyWait(ctx context.Context, home, company, digest string) (wait credential.Wait, err error) {
+// TokenWait returns why the API key or the session with a digest waits, if it does. Nodes cannot cache that with the token,
+// because neither a demotion nor a restore changes its row.
+func (db *DB) TokenWait(ctx context.Context, home, company, digest string) (wait credential.Wait, err error) {
 	_, err = db.readCompany(ctx, home, company, board.Look{Fresh: true}, func(ctx context.Context, v *companyView) error {
 		l := newCredentialLoader(v)
 		l.queueSessions(`token = $2`, digest)
@@ -28,6 +28,12 @@ func (db *DB) KeyWait(ctx context.Context, home, company, digest string) (wait c
 		}
 		if len(l.all) == 0 { // a waiting key must not work again for the seconds until the nodes learn of its end
 			return errSessionEnded()
+		}
+		if root := l.all[0].Root; root != "" {
+			l.queueSessions(`code = $2`, root)
+			if err := l.loadWithPeople(ctx); err != nil {
+				return err
+			}
 		}
 		wait = l.Waits(&l.all[0])
 		return nil

@@ -10,6 +10,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/punchclock/punchclock/node/internal/access"
+	"github.com/punchclock/punchclock/node/internal/access/auth"
+	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/feed/webhooks"
 )
@@ -92,10 +94,17 @@ func (db *DB) EditWebhook(ctx context.Context, by access.Actor, company string, 
 	err = db.withCompanyLock(ctx, controlLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
 		var all []webhooks.Webhook
 		into(&all, scanWebhook, v.queue(companyWebhooksSQL))
+		l := newCredentialLoader(v)
+		l.queuePeople(r.By)
 		if _, err := v.presentedSession(ctx, by); err != nil {
 			return err
 		}
-		w, err = r.Decide(all)
+		// An operator's subject may be the id of an employee, in whose name the webhook would wait from the start.
+		request := *r
+		if by.Has(auth.Operator) && l.Waits(credential.OfWebhook(r.By)) != "" {
+			request.By = "(operator)"
+		}
+		w, err = request.Decide(all)
 		if err != nil {
 			return err
 		}

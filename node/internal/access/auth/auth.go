@@ -58,7 +58,7 @@ type Identity struct {
 func (i Identity) Person() string { return cmp.Or(i.Employee, i.OwnID, i.Subject) }
 
 // EndsWith returns the sponsor with whose employment the caller's access ends, if any. A payroll office works for the company,
-// and so outlasts the owner who has enrolled it.
+// so it only waits until another owner keeps it.
 func (i Identity) EndsWith() string {
 	if i.Role == Payroll {
 		return ""

@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -188,10 +189,14 @@ func (s *sessionCache) take(session *enrol.Session) (v verified) {
 	if v.identity.Role == Employee {
 		v.identity.Employee = session.Subject
 	}
-	if id := &v.identity; (id.Role == Manager || id.Role == Payroll) && session.Sponsor != "" && session.Sponsor != session.Subject {
+	sponsor := session.Sponsor
+	if v.identity.Role == Payroll { // another owner may have kept the session, but only its maker could be holding it
+		sponsor = cmp.Or(session.Maker, sponsor)
+	}
+	if id := &v.identity; (id.Role == Manager || id.Role == Payroll) && sponsor != "" && sponsor != session.Subject {
 		id.OwnID = session.Subject
-		id.Sponsor = session.Sponsor
-		id.Subject = bearer.Sponsored(session.Subject, session.Sponsor)
+		id.Sponsor = sponsor
+		id.Subject = bearer.Sponsored(session.Subject, sponsor)
 	}
 	if v.identity.Role == apikey.Role {
 		v.identity.Sponsor = session.Maker

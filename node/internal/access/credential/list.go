@@ -15,7 +15,9 @@ type Query struct {
 	Company  string
 	OnlyKeys bool
 	Subject  string // if set, only this subject's are listed
-	After    string // the last subject of the previous page
+	// Sponsor, if set, lists only the keys and the codes for payroll that depend on this owner.
+	Sponsor string
+	After   string // the last subject of the previous page
 }
 
 // SubjectsPerPage is the number of people and kiosks on a page.
@@ -78,7 +80,10 @@ func (f *Facts) Describe(c *Credential) Listed {
 		MadeAt: c.MadeAt.UTC(), EndsAt: v.Until.UTC(), UsedAt: c.UsedAt.UTC(), Waits: f.Waits(c),
 		Left: f.People[c.Subject].HasLeft(f.Now),
 	}
-	l.Orphaned = l.Waits == OwnerRemoved
+	l.Orphaned = l.Waits == OwnerRemoved && c.Root == "" // an owner decides about the root
+	if (c.Kind == Key || c.OfPayroll()) && c.Sponsor != c.Maker {
+		l.KeptBy = f.named(c.Sponsor)
+	}
 	if c.Proof.own() || c.Kind == Calendar {
 		l.InvitedBy = l.MadeBy
 		l.MadeBy = l.For
@@ -99,9 +104,6 @@ func (f *Facts) Describe(c *Credential) Listed {
 		l.EndsAt = earlier(c.CodeEnds, c.Ends).UTC()
 	case Key:
 		l.Scopes = strings.Fields(v.Roles)
-		if c.Sponsor != c.Maker {
-			l.KeptBy = f.named(c.Sponsor)
-		}
 		return l
 	case Calendar, Inspection, Webhook, SelfApproval:
 		return l

@@ -25,6 +25,7 @@ const (
 //
 //	A grant           waits
 //	API key           while its sponsor is no owner, and after a restore that nobody has reviewed
+//	payroll's code    while its sponsor is no owner, and so does whatever was added through it
 //	webhook           while its maker is no owner; the table of states holds it after a restore
 //	inspector's link  after a restore that nobody has reviewed
 //	self-approval     while somebody else could approve, unless an owner has confirmed it for all who have a role
@@ -32,9 +33,12 @@ const (
 // A wait is never stored, but derived from the roster whenever the grant is used. So it does not matter which route, file,
 // command or release has removed an owner or appointed a manager.
 func (f *Facts) Waits(c *Credential) Wait {
+	if root, live := f.Sessions[c.Root]; live {
+		c = root
+	}
 	fromBackup := c.MadeAt.Before(f.Unreviewed)
 	switch {
-	case (c.Kind == Key || c.Kind == Webhook) && f.lostSponsor(c):
+	case (c.Kind == Key || c.Kind == Webhook || c.OfPayroll()) && f.lostSponsor(c):
 		return OwnerRemoved
 	case (c.Kind == Key || c.Kind == Inspection) && fromBackup:
 		return Restored
@@ -43,6 +47,10 @@ func (f *Facts) Waits(c *Credential) Wait {
 	}
 	return ""
 }
+
+// OfPayroll reports whether the credential is a code for the role payroll, or its session. The owner who made it may have used
+// it herself.
+func (c *Credential) OfPayroll() bool { return c.IsSession() && c.Role == string(auth.Payroll) }
 
 // lostSponsor reports whether no present owner answers for a grant. An operator's key has no sponsor, whereas an operator's
 // token names a webhook's maker, who is then not on the roster.
@@ -91,7 +99,7 @@ func OfSelfApproval(employee string, m board.Member, right auth.Action) *Credent
 // waitRetry is short enough for a program to resume soon after the owner's decision.
 const waitRetry = time.Minute
 
-// Refusal returns what the holder of a waiting key or link is told, or nil if there is no wait. The refusal is not final,
+// Refusal returns what the holder of a waiting key, code or link is told, or nil if there is no wait. The refusal is not final,
 // because the holder has done nothing wrong.
 func (w Wait) Refusal() error {
 	if w == "" {
@@ -99,7 +107,7 @@ func (w Wait) Refusal() error {
 	}
 	cause := "the company was restored from a backup, so keys and links from before then wait until an owner or the operator has reviewed them"
 	if w == OwnerRemoved {
-		cause = "whoever made or kept this key is no longer an owner, so it only records punches until an owner keeps it under Settings, API keys"
+		cause = "whoever made or kept this key or code is no longer an owner, so it waits until an owner keeps it under Settings, Access"
 	}
 	return punch.Retryable(punch.AwaitsReview, waitRetry, cause+"; nothing was changed, so send the same request again then", nil)
 }

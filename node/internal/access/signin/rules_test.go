@@ -46,7 +46,7 @@ func TestWhoSignsInWithAnAddress(t *testing.T) {
 		{name: "an owner's confirmed address", people: []Employee{person("olga", "owner", true)}, subject: "olga", roles: allRoles},
 		{name: "an owner's unconfirmed address", people: []Employee{person("olga", "owner", false)}, subject: "olga"},
 		{name: "nobody's", refusal: punch.NotFound},
-		{name: "a leaver's", people: []Employee{leaver}, refusal: punch.NotFound},
+		{name: "a leaver's", people: []Employee{leaver}, refusal: punch.Forbidden},
 		{name: "a replaced one", people: []Employee{readdressed}, refusal: punch.NotFound},
 		{name: "taken over from a leaver", people: []Employee{leaver, person("eve", "employee", true)}, subject: "eve", roles: "employee"},
 		{name: "two employees'", people: []Employee{person("ben", "employee", true), person("eve", "employee", false)}, refusal: punch.NotFound},
@@ -100,7 +100,7 @@ func TestNoTicketIsMadeToALeaverOrPastTheProvider(t *testing.T) {
 		want    punch.Code
 	}{
 		"an employee":              {Facts{People: []Employee{{ID: "ben"}}}, session, ""},
-		"a leaver":                 {Facts{People: []Employee{{ID: "ben", Left: true}}}, session, punch.NotFound},
+		"a leaver":                 {Facts{People: []Employee{{ID: "ben", Left: true}}}, session, punch.Forbidden},
 		"no session":               {Facts{}, new(Session), punch.NotFound},
 		"the provider is required": {Facts{Policy: Policy{true}}, session, punch.Forbidden},
 	} {

@@ -10,6 +10,10 @@ paths:
         tokens of identity providers are not stored, and so are not listed.
       parameters:
         - {name: subject, in: query, description: Lists only those of this person or kiosk., schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - name: sponsor
+          in: query
+          description: Lists only the API keys and the codes for payroll that wait if this owner loses her role.
+          schema: {$ref: "#/components/schemas/EmployeeID"}
         - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
       responses:
         "200":
@@ -70,7 +74,8 @@ paths:
       tags: [Credentials]
       summary: Keep a key whose maker is no longer an owner
       description: |
-        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`, and works again.
+        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`, and works again. The same
+        goes for a code for the role payroll, and for its device.
       parameters:
         - {name: id, in: path, required: true, description: The `id` of the key's credential., schema: {type: string}}
       requestBody:
@@ -183,10 +188,10 @@ components:
         made_at: {type: string, format: date-time}
         ends_at: {type: string, format: date-time, description: Absent if the credential does not expire.}
         used_at: {type: string, format: date-time, description: "When a key was last used, to within an hour."}
-        orphaned: {type: boolean, description: "The key's maker or keeper is no longer an owner, so it only records punches until an owner keeps it."}
+        orphaned: {type: boolean, description: "The maker or keeper of this key or code for payroll is no longer an owner, so it waits until an owner keeps it."}
         waits:
           type: string
           description: |
-            Why a key or an inspector's link gets 503 `awaits_review`. `owner_removed`: the key is `orphaned`. `restored`: it is from
+            Why it gets 503 `awaits_review`. `owner_removed`: it is `orphaned`, or was added through a device that is. `restored`: it is from
             before a restore that no owner or operator has reviewed.
         left: {type: boolean, description: "Its holder's employment has ended, so a device can only deliver its last punches."}

@@ -2,7 +2,6 @@ package apitest
 
 import (
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -30,9 +29,19 @@ func TestARemovedOwnersKeysAndWebhooksWait(t *testing.T) {
 	olgas, toOlgas := s.receiver()
 	ana.addHook("hers", hers, 201)
 	s.addHook("olgas", olgas, 201)
+	Call[object](s.Shop, ana.owner, "POST /v1/webhooks", object{"webhook": "chat", "url": hers, "kinds": []string{"notice.leave_pending"}}, 201)
+	wantForNotices := func(hooks int) {
+		t.Helper()
+		audience, err := s.Env.Store.Audience(t.Context(), home, s.Company, s.Now, s.Now)
+		if err != nil || len(audience.Hooks) != hooks {
+			t.Errorf("notices go to %d webhooks (%v), want %d", len(audience.Hooks), err, hooks)
+		}
+	}
+	wantForNotices(1)
 	Call[object](s.Shop, key, "GET /v1/wages", nil, 200)
 
 	s.Grant(s.owner, "ana", "employee", "", 200)
+	wantForNotices(0)
 	for _, line := range []string{"GET /v1/wages", "GET /v1/changes", "GET /v1/company", "GET /v1/import-answers"} {
 		s.wantWaiting(key, line, "no longer an owner")
 	}
@@ -60,6 +69,43 @@ func TestARemovedOwnersKeysAndWebhooksWait(t *testing.T) {
 	Call[object](s.Shop, s.owner, "PUT /v1/webhooks/hers", object{"url": hers, "kinds": []string{"period"}}, 204)
 	s.awaitDelivery(toHers, `"p9"`)
 	s.awaitDelivery(toHers, `"p8"`)
+
+	s.PostAs(s.owner, "/v1/roster/employees", object{"employee": "ben", "name": "BEN"})
+	hookShop{s.Shop, s.TokenOf("operator", "ben")}.addHook("operators", olgas, 201)
+	if got := s.hook("operators"); got.Orphaned {
+		t.Errorf("the webhook of an operator who shares an employee's id waits: %+v", got)
+	}
+}
+
+func TestARemovedOwnersCodeForPayrollWaits(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "olga", "otto")
+	olga, otto := s.SessionOf(s.OwnerCode("olga")), s.SessionOf(s.OwnerCode("otto"))
+	office := s.SessionOf(Call[struct{ Code string }](s, otto, "POST /v1/codes", object{"role": "payroll", "subject": "office"}, 201).Code)
+	laptop := s.SessionOf(deviceCode(s, office, 201))
+	s.Grant(olga, "otto", "employee", "", 200)
+	for _, token := range []string{office, laptop} {
+		s.wantWaiting(token, "GET /v1/wages", "no longer an owner")
+	}
+
+	his := Call[credentialPage](s, olga, "GET /v1/credentials?sponsor=otto", nil, 200).Credentials
+	if len(his) != 1 || !his[0].Orphaned {
+		t.Fatalf("Otto has left %+v, want the office's first device", his)
+	}
+	Call[object](s, olga, "PUT /v1/api-keys/"+his[0].ID+"/keeper", object{}, 204)
+	for _, token := range []string{office, laptop} {
+		Call[object](s, token, "GET /v1/wages", nil, 200)
+		s.wantFormVerdict(token, `POST /v1/wages {"changes":[{"employee":"otto","hourly":99}]}`, ownPay)
+	}
+}
+
+func TestAnOwnersNewLinkEndsTheEarlierOne(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "olga")
+	link := func() string { return strings.Fields(s.Run("enrol", "owner", s.Company, "olga", s.database()))[1] }
+	lost, latest := link(), link()
+	Call[object](s, "", "POST /v1/session", object{"code": lost, "token": enrol.NewToken()}, 404)
+	s.SessionOf(latest)
 }
 
 func TestKeysAndLinksWaitAfterARestore(t *testing.T) {
@@ -136,12 +182,7 @@ func TestALinkOffersSealedFilesOnlyIfTheOwnerSaysSo(t *testing.T) {
 		}
 	}
 	want(s.inspectorsKey(owner), 0, 403)
-
-	grant := object{"label": "Case 12", "from": s.DateIn(-9), "to": s.DateIn(-1), "days": 7, "sealed_files": true}
-	_, fragment, _ := strings.Cut(Call[struct{ Path string }](s, owner, "POST /v1/inspections", grant, 201).Path, "#")
-	values, err := url.ParseQuery(fragment)
-	s.must(err)
-	want(values.Get("key"), 1, 200)
+	want(s.inspectorsKey(owner, object{"sealed_files": true}), 1, 200)
 }
 
 // ownCorrection returns the state in which a correction of one's own day is stored.
@@ -211,6 +252,26 @@ func TestSelfApprovalWaitsOnceSomeoneElseCouldApprove(t *testing.T) {
 	wantStatus("off 4")
 	s.given(`PUT /v1/company {"self_approval":true}`)
 	want(mia, "mia", "accepted")
+}
+
+func TestGrantsAreLimitedBeforeTheVersionRises(t *testing.T) {
+	t.Parallel()
+	s := NewShop(t, StartUpgrading(t), "olga", "mia")
+	s.Token = s.SessionOf(s.OwnerCode("olga"))
+	mia := s.promote("mia")
+	s.given(`PUT /v1/company {"self_approval":true}`)
+	if got := s.ownCorrection(mia, "mia"); got != "requested" {
+		t.Errorf("Mia's own correction is %s, want it to wait", got)
+	}
+	Call[object](s, s.inspectorsKey(s.Token), "GET /v1/inspection/statements/week?company="+s.Company, nil, 403)
+
+	answer := object{"people": []string{"mia", "olga"}, "confirmed": true}
+	link := object{"label": "Case 12", "from": s.DateIn(-9), "to": s.DateIn(-1), "days": 7, "sealed_files": true}
+	Call[object](s, s.Token, "PUT /v1/company/self-approval", answer, 503)
+	Call[object](s, s.Token, "POST /v1/inspections", link, 503)
+	s.RaiseVersion()
+	Call[object](s, s.Token, "PUT /v1/company/self-approval", answer, 204)
+	Call[object](s, s.Token, "POST /v1/inspections", link, 201)
 }
 
 func TestALeaverGetsNoNewSession(t *testing.T) {
