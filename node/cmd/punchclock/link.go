@@ -136,7 +136,8 @@ func (c *listLinksCommand) Run(out io.Writer) error {
 type revokeLinkCommand struct {
 	linkFile
 	revoking
-	All bool `help:"End the links of everybody in the company, and the sessions of the managers among them."`
+	All       bool `help:"End the links of everybody in the company, and the sessions of the managers among them."`
+	LinksOnly bool `help:"Without --database-url, succeed although codes and sessions stay valid."`
 }
 
 // Run implements the command.
@@ -154,8 +155,11 @@ func (c *revokeLinkCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	if !c.configured() {
-		fmt.Fprintln(os.Stderr, "warning: codes and sessions stay valid; give --database-url to end them too")
-		return c.missing("no link")
+		if err := c.missing("no link"); err != nil || c.LinksOnly {
+			return err
+		}
+		return errors.New("the links are revoked, but codes and sessions stay valid: run `punchclock enrol revoke` to end them, " +
+			"or give --links-only if there are none")
 	}
 	role := ""
 	subjects := c.Subjects
