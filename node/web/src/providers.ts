@@ -25,6 +25,7 @@ async function call<T>(provider: string, grant?: object): Promise<T> {
     undefined,
     grant ? { method: "POST", path: `${path}/token`, body: grant, wait: 12_000 } : { path },
   ).catch(() => Promise.reject(failure("provider_down")));
+  if (status === 403 && data.field === "active_to") throw failure("has_left");
   if (status !== 200) throw failure(data.code === "forbidden" ? "no_access" : "refused");
   return data;
 }

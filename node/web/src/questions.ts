@@ -153,7 +153,8 @@ export async function agree(next: Partial<Person>, linkCode?: string): Promise<b
 
 /** Reports a failed sign-in on a page that shows another session, which could be mistaken for the new one. */
 export function tellFailure(code: string): void {
-  void ask(t("signIn"), [paragraph(shared(["not_found", "invalid"].includes(code) ? "once_wrong" : "sign_in_failed"))], t("close"));
+  const reasons: Record<string, string> = { not_found: "once_wrong", invalid: "once_wrong", has_left: "has_left" };
+  void ask(t("signIn"), [paragraph(shared(reasons[code] ?? "sign_in_failed"))], t("close"));
 }
 
 /** Lets the person choose among this browser's sessions. To add one, it fires "adding", and the page shows the sign-in. */

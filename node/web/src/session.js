@@ -20,7 +20,7 @@ const library = () => import(openidSrc); // only people who sign in there need i
 const atKiosk = location.pathname === "/kiosk";
 const slot = (kiosk) => (kiosk ? "kiosk-session" : "session");
 const keep = (session) => (session.role === "kiosk" ? write(slot(true), session) : add(session));
-const failure = ({ code, detail }) => Object.assign(new Error(detail), { code });
+const failure = ({ code, field, detail }) => Object.assign(new Error(detail), { code: field === "active_to" ? "has_left" : code });
 
 // Earlier releases kept a kiosk's session in the person's place. It is copied, so that it also survives a rollback.
 if (read("session")?.role === "kiosk" && !read(slot(true))) keep(read("session"));

@@ -34,7 +34,7 @@ function accounts() {
 }
 
 // why says in words why a sign-in failed.
-const why = (code) => t({ not_found: "once_wrong", invalid: "once_wrong", unavailable: "once_later", rate_limited: "once_later", no_access: code, provider_down: code }[code] ?? "sign_in_failed");
+const why = (code) => t({ not_found: "once_wrong", invalid: "once_wrong", unavailable: "once_later", rate_limited: "once_later", has_left: code, no_access: code, provider_down: code }[code] ?? "sign_in_failed");
 
 // how says how a person can sign in.
 export const how = () => t(accounts().length ? "sign_in_where" : "sign_in_how");

@@ -16,6 +16,7 @@ const general: Reasons = {
 };
 
 export function describe(error: unknown, reasons?: Reasons): string {
+  if ((error as { field?: string }).field === "active_to") return t("has_left");
   const code = error instanceof DOMException ? error.name : String((error as { code?: string }).code);
   return t(reasons?.[code] ?? general[code] ?? "failed");
 }

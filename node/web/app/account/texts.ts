@@ -29,6 +29,13 @@ const table = {
     "بلغت الحد الأقصى. أزل واحدًا أولًا.",
     "数量已达上限，请先移除一个。",
   ],
+  has_left: [
+    "Your employment has ended, so you can't sign in. If that is wrong, ask your manager.",
+    "Ihre Beschäftigung ist beendet, daher können Sie sich nicht anmelden. Falls das nicht stimmt, wenden Sie sich an Ihre Führungskraft.",
+    "Su empleo ha terminado, por lo que no puede iniciar sesión. Si es un error, hable con su responsable.",
+    "انتهت فترة عملك، لذا لا يمكنك تسجيل الدخول. إن كان هذا خطأ فراجع مديرك.",
+    "您已离职，无法登录。如有误，请联系主管。",
+  ],
   forbidden: [
     "You can't do this with your current sign-in.",
     "Mit Ihrer aktuellen Anmeldung ist das nicht möglich.",

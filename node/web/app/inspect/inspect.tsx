@@ -50,9 +50,10 @@ function Inspect(): VNode {
 
 function Records(): VNode {
   const load = useLoad("link", () => call("get", "/v1/inspection", { company }));
-  return isGone(load.error) ? (
+  const waits = load.error instanceof Refusal && load.error.problem.code === "awaits_review";
+  return isGone(load.error) || waits ? (
     <p role="alert" class="notice bad">
-      {t("gone")}
+      {t(waits ? "waits" : "gone")}
     </p>
   ) : (
     <Loaded from={load}>
@@ -60,7 +61,7 @@ function Records(): VNode {
         <>
           <Grant link={link} />
           <Months link={link} read={(query) => call("get", "/v1/inspection/days", { company, ...query }).catch(recheck)} />
-          <Files link={link} />
+          {link.sealed_files && <Files link={link} />}
         </>
       )}
     </Loaded>

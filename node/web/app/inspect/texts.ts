@@ -1,6 +1,13 @@
 import { texts } from "../lib/text";
 
 export const t = texts({
+  waits: [
+    "The company’s records were restored from a backup. This link works again once the company has reviewed its access.",
+    "Die Daten des Unternehmens wurden aus einer Sicherung wiederhergestellt. Dieser Link gilt wieder, sobald das Unternehmen seine Zugriffe geprüft hat.",
+    "Los datos de la empresa se han restaurado desde una copia. Este enlace volverá a funcionar cuando la empresa revise sus accesos.",
+    "استُعيدت سجلات الشركة من نسخة احتياطية. يعمل هذا الرابط من جديد بعد أن تراجع الشركة صلاحيات الوصول.",
+    "公司的记录已从备份恢复。公司检查访问权限后，此链接即可继续使用。",
+  ],
   title: ["Working time records", "Arbeitszeitaufzeichnungen", "Registro de jornada", "سجلات وقت العمل", "工时记录"],
   gone: [
     "This link is wrong, has expired or was ended. Check that you have all of it, or ask the company for a new one.",

@@ -1,6 +1,14 @@
 import { texts } from "../lib/text";
 
 export const t = texts({
+  left_device: [
+    "Employment has ended. This device can only deliver its last punches.",
+    "Die Beschäftigung ist beendet. Dieses Gerät kann nur noch seine letzten Buchungen senden.",
+    "El empleo ha terminado. Este dispositivo solo puede enviar sus últimos fichajes.",
+    "انتهت فترة العمل. يمكن لهذا الجهاز إرسال آخر تسجيلاته فقط.",
+    "已离职。此设备只能补传最后的打卡记录。",
+  ],
+  left_invitation: ["Employment has ended.", "Die Beschäftigung ist beendet.", "El empleo ha terminado.", "انتهت فترة العمل.", "已离职。"],
   title: ["Role and devices", "Rolle und Geräte", "Rol y dispositivos", "الدور والأجهزة", "角色和设备"],
   change: ["Change role", "Rolle ändern", "Cambiar rol", "تغيير الدور", "更改角色"],
   role: ["Role", "Rolle", "Rol", "الدور", "角色"],

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { call, refresh, type Schemas, useGet } from "../lib/api";
+import { call, refresh, type Schemas, useGet, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { differences, useEdit } from "../lib/edit";
 import { Field, Form, Message } from "../lib/form";
@@ -10,6 +10,7 @@ import { dateTime } from "../lib/format";
 import { Card, Dialog, Loaded, toast } from "../lib/ui";
 import { word } from "../lib/words";
 import { offered, siteName } from "../lib/workplace";
+import { Connections, connectionsOf, decide } from "./access-grants";
 import { t } from "./access-texts";
 import { useOwner } from "./data";
 
@@ -63,7 +64,11 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
   );
   const { level, teams, sites, payroll } = edit.value;
   const allTeams = [...new Set([...(useGet("/v1/teams").data?.teams ?? []), ...teamsOf(grant), ...teams])];
-  const { workplace } = useApp().company;
+  const { me, company } = useApp();
+  const { workplace } = company;
+  const [wasOwner] = useState(levelOf(grant) === "owner"); // a refresh after a failed decision must not hide the others
+  const removesOwner = wasOwner && level !== "owner";
+  const connections = useLoad(employee, async () => (wasOwner ? connectionsOf(employee) : []));
   const allSites = [...new Set([...offered(workplace?.sites).map((one) => one.site), ...(grant.sites ?? []), ...sites])];
   const save = async (value: (name: string) => string): Promise<void> => {
     const roles: Grant["roles"] = [level === "lead" ? "manager" : level];
@@ -71,6 +76,7 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
     if (level === "lead" && !teams.length && !sites.length) throw new Message(t("choose"));
     const body = { roles, ...(level === "lead" && { teams, sites }) };
     await edit.save((stored) => call("put", "/v1/employees/{employee}/roles", { employee }, body, stored));
+    if (removesOwner && employee !== me) await decide(employee, value);
     toast(word("saved"));
     refresh();
     onClose();
@@ -109,12 +115,13 @@ function RoleDialog({ employee, grant, onClose }: { employee: string; grant: Gra
             />
           </>
         )}
+        {removesOwner && <Loaded from={connections}>{(list) => <Connections list={list} own={employee === me} />}</Loaded>}
       </Form>
     </Dialog>
   );
 }
 
-function Devices({ devices, privileged }: { devices: Schemas["Device"][]; privileged: boolean }): VNode {
+function Devices({ devices, privileged, left }: { devices: Schemas["Device"][]; privileged: boolean; left: boolean }): VNode {
   const { zone } = useApp().company;
   if (!devices.length) return <p class="soft">{t("no_devices")}</p>;
   const invitation = devices.find((one) => one.pending); // the newest
@@ -128,6 +135,7 @@ function Devices({ devices, privileged }: { devices: Schemas["Device"][]; privil
               <strong>{one.pending ? t("invitation") : (one.device ?? t("browser"))}</strong>
               <div class="soft">{t(one.pending ? "expires" : "since", { at: dateTime(one.signed_in_at ?? one.ends_at, zone) })}</div>
               {privileged && !one.all_roles && <div class="soft">{t("limited")}</div>}
+              {left && <div class="soft">{t(one.pending ? "left_invitation" : "left_device")}</div>}
             </div>
             {one.current && <span class="badge good">{t("current")}</span>}
           </li>
@@ -161,7 +169,7 @@ export function SignOut({ employee, label }: { employee: string; label: string }
   );
 }
 
-export function AccessCard({ employee }: { employee: string }): VNode {
+export function AccessCard({ employee, left }: { employee: string; left: boolean }): VNode {
   const [open, setOpen] = useState(false);
   const roles = useGet("/v1/employees/{employee}/roles", { employee });
   const devices = useGet("/v1/employees/{employee}/devices", { employee });
@@ -188,7 +196,7 @@ export function AccessCard({ employee }: { employee: string }): VNode {
               {levelOf(grant) !== "owner" && grant.roles.includes("payroll") && <span class="badge info">{t("payroll")}</span>}
               {owner === false && <span class="soft">{t("only_owner")}</span>}
             </div>
-            <Loaded from={devices}>{(list) => <Devices devices={list.devices} privileged={grant.roles.length > 1} />}</Loaded>
+            <Loaded from={devices}>{(list) => <Devices devices={list.devices} privileged={grant.roles.length > 1} left={left} />}</Loaded>
             {(owner || !grant.roles.includes("payroll")) && (
               <div class="row">
                 <SignOut employee={employee} label={out} />

@@ -45,7 +45,7 @@ export function Profile({ employee }: { employee: string }): VNode {
                 <PatternCard person={person} />
               </div>
               <div class="stack">
-                {may.administer && <AccessCard employee={employee} />}
+                {may.administer && <AccessCard employee={employee} left={person.state === "left"} />}
                 {allowed(person, "correct") && !may.administer && employee !== me && <PhoneCard person={person} />}
                 <KioskCard person={person} />
                 <EmploymentCard person={person} />

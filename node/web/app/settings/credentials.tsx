@@ -8,6 +8,7 @@ import { Action } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { Card, Loaded, toast, usePages } from "../lib/ui";
 import { problem } from "../lib/words";
+import { t as accessWord } from "../people/access-texts";
 import { kindWord, proofWord, t } from "./credential-texts";
 import { keyWord } from "./key-words";
 import { RestoreReview } from "./restore-review";
@@ -36,7 +37,7 @@ function origin({ made_by, proof, made_at, invited_by, kept_by }: Credential, zo
 
 function Row({ credential }: { credential: Credential }): VNode {
   const { zone } = useApp().company;
-  const { id, kind, ends_at, used_at, orphaned } = credential;
+  const { id, kind, ends_at, used_at, orphaned, waits, left } = credential;
   const title = join(named(credential.for), kindWord.maybe(kind) ?? kind, credential.label);
   const use = used_at ? t("used", { time: dateTime(used_at, zone) }) : t("unused");
   const end = async (): Promise<void> => {
@@ -57,7 +58,13 @@ function Row({ credential }: { credential: Credential }): VNode {
         </p>
         <p>{join(rights(credential), kind === "key" && use, ends_at && t("expires", { time: dateTime(ends_at, zone) }))}</p>
         <small>{origin(credential, zone)}</small>
-        {orphaned && <p class="notice wait">{t("orphaned", { name: named(credential.kept_by ?? credential.made_by) })}</p>}
+        {orphaned && (
+          <p class="notice wait">
+            {t(kind === "key" ? "orphaned" : "orphaned_code", { name: named(credential.kept_by ?? credential.made_by) })}
+          </p>
+        )}
+        {waits === "restored" && <p class="notice wait">{t("restored")}</p>}
+        {left && <p class="soft">{accessWord(kind === "device" ? "left_device" : "left_invitation")}</p>}
       </div>
       <div class="row">
         {orphaned && (

@@ -1,13 +1,28 @@
 import { texts } from "../lib/text";
 
 export const t = texts({
+  with_files: ["With sealed files", "Mit versiegelten Dateien", "Con archivos sellados", "مع الملفات المختومة", "含存证文件"],
+  files: [
+    "Include sealed files",
+    "Versiegelte Dateien einschließen",
+    "Incluir archivos sellados",
+    "تضمين الملفات المختومة",
+    "包含存证文件",
+  ],
+  files_hint: [
+    "They hold whole statements, so they also show other sites and some days around a period.",
+    "Sie enthalten ganze Nachweise, also auch andere Standorte und einige Tage um den Zeitraum.",
+    "Contienen registros completos, así que también muestran otros centros y algunos días en torno al periodo.",
+    "تحتوي على كشوف كاملة، فتُظهر أيضًا مواقع أخرى وبعض الأيام حول الفترة.",
+    "其中包含完整的考勤单，因此也会显示其他地点及周期前后的几天。",
+  ],
   links: ["Links for inspectors", "Links für Prüfer", "Enlaces para la inspección", "روابط المفتشين", "监察链接"],
   hint: [
-    "A link shows daily times, corrections and sealed files for the dates you choose, without notes, reasons or kinds of absence. It allows no changes, and each use is logged. Sealed files hold whole statements, so they also show other sites and some days around a period.",
-    "Ein Link zeigt tägliche Zeiten, Korrekturen und versiegelte Dateien der gewählten Tage, ohne Notizen, Gründe und Abwesenheitsarten. Er erlaubt keine Änderungen, und jeder Zugriff wird protokolliert. Versiegelte Dateien enthalten ganze Nachweise, also auch andere Standorte und einige Tage um den Zeitraum.",
-    "Un enlace muestra horarios diarios, correcciones y archivos sellados de las fechas que elijas, sin notas, motivos ni tipos de ausencia. No permite cambios y cada uso queda registrado. Los archivos sellados contienen registros completos, así que también muestran otros centros y algunos días en torno al periodo.",
-    "يعرض الرابط الأوقات اليومية والتصحيحات والملفات المختومة للتواريخ التي تختارها، دون ملاحظات أو أسباب أو أنواع غياب. لا يسمح بأي تغيير، ويُسجَّل كل استخدام. تحتوي الملفات المختومة على كشوف كاملة، فتُظهر أيضًا مواقع أخرى وبعض الأيام حول الفترة.",
-    "链接会显示所选日期的每日打卡时间、补卡和存证文件，不含备注、原因和假期类型。链接只读，每次使用都有记录。存证文件包含完整的考勤单，因此也会显示其他地点及周期前后的几天。",
+    "A link shows daily times and corrections for the dates you choose, without notes, reasons or kinds of absence. It allows no changes, and each use is logged.",
+    "Ein Link zeigt tägliche Zeiten und Korrekturen der gewählten Tage, ohne Notizen, Gründe und Abwesenheitsarten. Er erlaubt keine Änderungen, und jeder Zugriff wird protokolliert.",
+    "Un enlace muestra horarios diarios y correcciones de las fechas que elijas, sin notas, motivos ni tipos de ausencia. No permite cambios y cada uso queda registrado.",
+    "يعرض الرابط الأوقات اليومية والتصحيحات للتواريخ التي تختارها، دون ملاحظات أو أسباب أو أنواع غياب. لا يسمح بأي تغيير، ويُسجَّل كل استخدام.",
+    "链接会显示所选日期的每日打卡时间和补卡，不含备注、原因和假期类型。链接只读，每次使用都有记录。",
   ],
   none: ["No active links.", "Keine aktiven Links.", "No hay enlaces activos.", "لا توجد روابط سارية.", "没有有效的链接。"],
   add: ["New link", "Neuer Link", "Nuevo enlace", "رابط جديد", "新建链接"],

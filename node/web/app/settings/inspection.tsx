@@ -12,15 +12,17 @@ import { placeWord } from "../lib/places";
 import { Card, Dialog, Loaded, toast } from "../lib/ui";
 import { problem, word } from "../lib/words";
 import { siteName } from "../lib/workplace";
+import { t as credentialWord } from "./credential-texts";
 import { t } from "./inspection-texts";
 
 function NewLink({ onClose }: { onClose(): void }): VNode {
-  const { today, workplace } = useApp().company;
+  const { today, workplace, features } = useApp().company;
   const [sites, setSites] = useState<string[]>([]);
   const [path, setPath] = useState<string>();
   const make = async (value: (name: string) => string): Promise<void> => {
     const grant = { label: value("label"), from: value("from"), to: value("to"), sites, days: Number(value("days")) };
-    setPath((await call("post", "/v1/inspections", {}, grant).finally(refresh)).path);
+    const files = value("sealed_files") ? { sealed_files: true } : {};
+    setPath((await call("post", "/v1/inspections", {}, { ...grant, ...files }).finally(refresh)).path);
   };
   return (
     <Dialog title={t("add")} onClose={onClose}>
@@ -54,6 +56,16 @@ function NewLink({ onClose }: { onClose(): void }): VNode {
               ))}
             </fieldset>
           ) : null}
+          {features?.includes("sealed_files") && (
+            <label class="check">
+              <input type="checkbox" name="sealed_files" />
+              <span>
+                {t("files")}
+                <br />
+                <small>{t("files_hint")}</small>
+              </span>
+            </label>
+          )}
           <Field label={t("days")}>
             <input name="days" type="number" required min={1} max={90} defaultValue="14" />
           </Field>
@@ -63,9 +75,11 @@ function NewLink({ onClose }: { onClose(): void }): VNode {
   );
 }
 
-function Row({ link: { id, label, from, to, sites = [], expires_at } }: { link: Schemas["InspectionLink"] }): VNode {
+function Row({ link }: { link: Schemas["InspectionLink"] }): VNode {
+  const { id, label, from, to, sites = [], sealed_files, expires_at, waits } = link;
   const { zone, workplace } = useApp().company;
   const places = sites.map((site) => siteName(workplace, site)).join(", ") || (workplace?.sites?.length && placeWord("sites"));
+  const facts = [dateRange(from, to), places, sealed_files && t("with_files"), t("expires", { time: dateTime(expires_at, zone) })];
   const end = async (): Promise<void> => {
     await call("delete", "/v1/inspections/{id}", { id }).finally(refresh);
     toast(t("ended"));
@@ -78,7 +92,8 @@ function Row({ link: { id, label, from, to, sites = [], expires_at } }: { link: 
             <bdi>{label}</bdi>
           </strong>
         </p>
-        <small>{[dateRange(from, to), places, t("expires", { time: dateTime(expires_at, zone) })].filter(Boolean).join(" · ")}</small>
+        <small>{facts.filter(Boolean).join(" · ")}</small>
+        {waits && <p class="notice wait">{credentialWord("restored")}</p>}
       </div>
       <Action class="danger" run={() => confirm(t("sure", { name: label })) && end()}>
         {t("end")}

@@ -18,11 +18,11 @@ const t = texts({
     "请检查 {time} 恢复备份后的访问权限",
   ],
   why: [
-    "Whatever was ended after the backup works again, and History does not show it. End it again in these places:",
-    "Was nach der Sicherung beendet wurde, gilt wieder, und der Verlauf zeigt es nicht. Beenden Sie es hier erneut:",
-    "Lo que se revocó después de la copia vuelve a funcionar y no aparece en el historial. Revócalo de nuevo aquí:",
-    "كل ما أُنهي بعد النسخة الاحتياطية يعمل من جديد ولا يظهر في السجل. أنهِه مرة أخرى في هذه الأماكن:",
-    "备份之后终止的权限现已重新生效，且历史记录中没有显示。请在以下位置再次终止：",
+    "Whatever was ended after the backup is back, and History does not show it. API keys, inspectors’ links and webhooks wait for the review. End it again in these places:",
+    "Was nach der Sicherung beendet wurde, ist wieder da, und der Verlauf zeigt es nicht. API-Schlüssel, Prüferlinks und Webhooks warten auf die Prüfung. Beenden Sie es hier erneut:",
+    "Lo que se revocó después de la copia ha vuelto y no aparece en el historial. Las claves de API, los enlaces de inspección y los webhooks esperan a la revisión. Revócalo de nuevo aquí:",
+    "كل ما أُنهي بعد النسخة الاحتياطية عاد ولا يظهر في السجل. مفاتيح API وروابط المفتشين وخطافات الويب تنتظر المراجعة. أنهِه مرة أخرى في هذه الأماكن:",
+    "备份之后终止的权限现已恢复，且历史记录中没有显示。API 密钥、检查链接和 Webhook 会等待检查完成。请在以下位置再次终止：",
   ],
   webhooks: [
     "Webhooks, which receive people's hours",

@@ -93,7 +93,7 @@ function Buttons({ hook }: { hook: Webhook }): VNode {
   const remove = (): Promise<unknown> => call("delete", "/v1/webhooks/{webhook}", { webhook }).finally(refresh);
   return (
     <div class="row">
-      {!hook.disabled && (
+      {!hook.disabled && !hook.orphaned && (
         <Action run={test} explain={({ code }) => (code === "rate_limited" ? t("too_soon") : undefined)}>
           {t("send_test")}
           {which}
@@ -137,7 +137,7 @@ function Details({ hook }: { hook: Webhook }): VNode {
         {hook.disabled && <p class="notice bad">{t("disabled")}</p>}
         {hook.orphaned && <p class="notice wait">{t("orphaned")}</p>}
         {!hook.operator && <Buttons hook={hook} />}
-        {hook.testing && !hook.disabled && <p role="status">{t("testing")}</p>}
+        {hook.testing && !hook.disabled && !hook.orphaned && <p role="status">{t("testing")}</p>}
         {hook.results.length > 0 && (
           <ol class="list" aria-label={t("results")}>
             {hook.results.map(({ at, seq, kind, outcome, status }) => (
@@ -156,7 +156,7 @@ function Details({ hook }: { hook: Webhook }): VNode {
 export function Webhooks(): VNode {
   const load = useGet("/v1/webhooks");
   const [adding, setAdding] = useState(false);
-  const testing = load.data?.webhooks.some((hook) => hook.testing && !hook.disabled);
+  const testing = load.data?.webhooks.some((hook) => hook.testing && !hook.disabled && !hook.orphaned);
   // A test is no change in the feed, so no event announces its result.
   useEffect(() => {
     const timer = testing ? setInterval(refresh, 2000) : undefined;

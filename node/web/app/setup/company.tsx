@@ -19,12 +19,15 @@ interface Basics {
   company: Schemas["Company"];
   person?: Person;
   self_approval: boolean;
+  /** She is an owner, and nobody else has a role. Turning self-approval on then allows nothing to anyone whom she appoints later. */
+  alone: boolean;
 }
 
-async function readBasics(me: string): Promise<Basics> {
+async function readBasics(me: string, governs: boolean): Promise<Basics> {
   const company = await call("get", "/v1/company", { fresh: true }); // first, because its ETag covers the settings
   const [person, settings] = await Promise.all([findPerson(me), readRoster<Schemas["Settings"]>("settings")]);
-  return { company, person, self_approval: Boolean(settings.at(-1)?.self_approval) };
+  const alone = governs && (await call("get", "/v1/company/self-approval")).people.length === 1;
+  return { company, person, self_approval: Boolean(settings.at(-1)?.self_approval), alone };
 }
 
 type Answers = { name: string; zone: string; self_approval: boolean };
@@ -37,12 +40,12 @@ function suggested(basics: Basics): Answers & { you?: string } {
   const you = person?.name === person?.employee ? "" : person?.name;
   if (company.name !== company.company) return { ...answered(basics), you };
   const zone = /UTC$/.test(company.zone) ? Intl.DateTimeFormat().resolvedOptions().timeZone : company.zone;
-  return { name: "", zone, self_approval: true, you };
+  return { name: "", zone, self_approval: basics.self_approval || basics.alone, you };
 }
 
 export function CompanyStep({ next }: StepProps): VNode {
-  const { me } = useApp();
-  return <Loaded from={useLoad(me, () => readBasics(me))}>{(basics) => <CompanyForm basics={basics} next={next} />}</Loaded>;
+  const { me, may } = useApp();
+  return <Loaded from={useLoad(me, () => readBasics(me, may.govern))}>{(basics) => <CompanyForm basics={basics} next={next} />}</Loaded>;
 }
 
 function CompanyForm({ basics, next }: StepProps & { basics: Basics }): VNode {
@@ -80,7 +83,7 @@ function CompanyForm({ basics, next }: StepProps & { basics: Basics }): VNode {
         <span>
           {t("sole")}
           <br />
-          <small>{t("soleHint")}</small>
+          <small>{t(basics.alone ? "soleHint" : "sharedHint")}</small>
         </span>
       </label>
     </Form>

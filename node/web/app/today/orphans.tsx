@@ -5,11 +5,11 @@ import { texts } from "../lib/text";
 
 const t = texts({
   orphaned: [
-    "A program that a former owner connected still has access. Decide whether to keep it.",
-    "Ein Programm, das ein früherer Inhaber verbunden hat, hat noch Zugriff. Entscheiden Sie, ob das so bleiben soll.",
-    "Un programa que conectó un antiguo propietario sigue teniendo acceso. Decide si quieres conservarlo.",
-    "لا يزال لبرنامج ربطه مالك سابق صلاحية الوصول. قرّر إن كنت تريد إبقاءه.",
-    "前所有者接入的程序仍有访问权限，请决定是否保留。",
+    "A program that a former owner connected is paused. Decide whether to keep it.",
+    "Ein Programm, das ein früherer Inhaber verbunden hat, ist angehalten. Entscheiden Sie, ob Sie es behalten.",
+    "Un programa que conectó un antiguo propietario está en pausa. Decide si quieres conservarlo.",
+    "برنامج ربطه مالك سابق متوقف مؤقتًا. قرّر إن كنت تريد إبقاءه.",
+    "前所有者接入的程序已暂停，请决定是否保留。",
   ],
   keys: ["Review API keys", "API-Schlüssel prüfen", "Revisar claves de API", "مراجعة مفاتيح API", "查看 API 密钥"],
   webhooks: ["Review webhooks", "Webhooks prüfen", "Revisar webhooks", "مراجعة خطافات الويب", "查看 Webhook"],

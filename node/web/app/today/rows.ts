@@ -33,7 +33,7 @@ export const filters = {
   not_known_yet: of("not_known_yet"),
   expected: of("expected"),
   left: of("present", "late", "left_early"),
-  away: of("leave", "holiday", "off", "not_employed"),
+  away: of("leave", "holiday", "off"),
 };
 
 export type Filter = keyof typeof filters;

@@ -21,6 +21,7 @@ import { Moving } from "./moving";
 import { Orphans } from "./orphans";
 import { Restored, RevivedAccess } from "./restored";
 import { awaitsFold, type Board, type Filter, filters, readRows, size, type View } from "./rows";
+import { SelfApproval } from "./self-approval";
 import { useSourceNames } from "./sources";
 import { Counts, Freshness, Outstanding } from "./summary";
 import { label, t } from "./texts";
@@ -84,6 +85,7 @@ export function Today(): VNode {
                   {may.govern && <StateNotices />}
                   {may.govern && <UpgradeNotices />}
                   {may.govern && <Orphans />}
+                  {may.govern && <SelfApproval />}
                   <Outstanding nameOf={nameOf} board={board} />
                   {!view.date && <Missed key={`${view.team}/${view.site}`} team={view.team} site={view.site} asOf={board.asOf} />}
                 </div>

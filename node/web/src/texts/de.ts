@@ -55,6 +55,8 @@ export const de: typeof en = {
   once: "Einmalcode",
   once_use: "Weiter",
   once_other: "Für einen Code aus einer E-Mail oder einen Notfallcode nutzen Sie die Schaltfläche unten.",
+  has_left:
+    "Ihre Beschäftigung ist beendet, daher können Sie sich nicht anmelden. Falls das nicht stimmt, wenden Sie sich an Ihre Führungskraft.",
   once_wrong: "Der Code ist ungültig oder abgelaufen. Bitte fordern Sie einen neuen an.",
   once_later: "Keine Verbindung. Versuchen Sie es mit demselben Code erneut.",
   ends_soon: "Ihre Anmeldung läuft am {date} ab. Bitte fordern Sie einen neuen Code an.",

@@ -55,6 +55,7 @@ export const en = {
   once: "One-time code",
   once_use: "Continue",
   once_other: "For a code from an email or a recovery code, use its button below.",
+  has_left: "Your employment has ended, so you can't sign in. If that is wrong, ask your manager.",
   once_wrong: "This code is invalid or has expired. Ask for a new one.",
   once_later: "Can't connect right now. Try the same code again.",
   ends_soon: "Your session expires on {date}. Ask your manager for a new code.",

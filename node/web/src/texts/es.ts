@@ -55,6 +55,7 @@ export const es: typeof en = {
   once: "Código de un solo uso",
   once_use: "Continuar",
   once_other: "Para un código del correo o de recuperación, use su botón más abajo.",
+  has_left: "Su empleo ha terminado, por lo que no puede iniciar sesión. Si es un error, hable con su responsable.",
   once_wrong: "El código no es válido o ha caducado. Pida uno nuevo.",
   once_later: "El servicio no responde. El código sigue siendo válido: inténtelo de nuevo.",
   ends_soon: "Su sesión termina el {date}. Pida antes un código nuevo a su empresa.",

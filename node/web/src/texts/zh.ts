@@ -55,6 +55,7 @@ export const zh: typeof en = {
   once: "一次性登录码",
   once_use: "继续",
   once_other: "邮件验证码或恢复码请使用下方对应的按钮。",
+  has_left: "您已离职，无法登录。如有误，请联系主管。",
   once_wrong: "登录码无效或已过期，请重新获取。",
   once_later: "暂时无法连接，请用同一登录码重试。",
   ends_soon: "登录将于 {date} 过期，请向主管索取新的登录码。",
