@@ -53,6 +53,9 @@ func (a Actor) AsOwner() string {
 // IsKey reports whether the actor is a program with an API key.
 func (a Actor) IsKey() bool { return a.Role == apikey.Role }
 
+// IsEnrolledPayroll reports whether the actor has signed in with a code for payroll that an owner has made.
+func (a Actor) IsEnrolledPayroll() bool { return a.Role == auth.Payroll && a.Sponsor != "" }
+
 // Need returns Forbidden unless the actor may do an action for the whole company.
 func (a Actor) Need(action auth.Action) error {
 	if a.Reach(action) != auth.Company {

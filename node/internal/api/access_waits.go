@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/punchclock/punchclock/node/internal/access/apikey"
-	"github.com/punchclock/punchclock/node/internal/access/auth"
 	"github.com/punchclock/punchclock/node/internal/access/credential"
 	"github.com/punchclock/punchclock/node/internal/access/enrol"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
@@ -18,7 +17,7 @@ import (
 // come here.
 func (a *API) checkReason(ctx context.Context, c *call) error {
 	digest, canWait := apikey.Digest(bearer(c.r))
-	if c.caller.Role == auth.Payroll && c.caller.Sponsor != "" {
+	if c.by().IsEnrolledPayroll() {
 		digest, canWait = enrol.TokenDigest(bearer(c.r))
 	}
 	if !canWait {
