@@ -24,12 +24,13 @@ const (
 	UnsupportedMedia Code = "unsupported_media" // the body is not JSON
 	ClockAhead       Code = "clock_ahead"       // the device's clock is ahead; the same punch is accepted later
 	RateLimited      Code = "rate_limited"
-	Overloaded       Code = "overloaded"  // a queue is full; nothing was written
-	Degraded         Code = "degraded"    // not served at this level of degradation; never returned for a punch
-	Suspended        Code = "suspended"   // an operator has suspended the company; the device keeps its punches
-	Unavailable      Code = "unavailable" // not known to be committed; a retry finds out
-	Upgrading        Code = "upgrading"   // needs a version that the deployment does not have yet; never returned for a punch
-	NotHome          Code = "not_home"    // routed under an old home; only between nodes
+	Overloaded       Code = "overloaded"    // a queue is full; nothing was written
+	Degraded         Code = "degraded"      // not served at this level of degradation; never returned for a punch
+	Suspended        Code = "suspended"     // an operator has suspended the company; the device keeps its punches
+	Unavailable      Code = "unavailable"   // not known to be committed; a retry finds out
+	Upgrading        Code = "upgrading"     // needs a version that the deployment does not have yet; never returned for a punch
+	AwaitsReview     Code = "awaits_review" // a key or a link waits for an owner's decision; never returned for a punch
+	NotHome          Code = "not_home"      // routed under an old home; only between nodes
 )
 
 // Final reports whether the same id will be refused again, whatever the device does. The device then sets the punch aside

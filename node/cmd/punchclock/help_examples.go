@@ -44,7 +44,7 @@ var examples = map[string]string{ //nolint:gosec // the examples name files with
 	"enrol revoke":         `acme 4711`,
 	"link create":          `acme carla --role=manager --token-jwks=links.json`,
 	"link list":            `--token-jwks=links.json`,
-	"link revoke":          `acme carla --token-jwks=links.json`,
+	"link revoke":          `acme carla --token-jwks=links.json --links-only`,
 	"punches import":       `attlog.dat --company=acme --source=gate-1 --endpoint=https://clock.example.com --token-file=token`,
 	"punches imports":      `--company=acme --endpoint=https://clock.example.com --token-file=token`,
 	"punches undo":         `53faefbf0fea645f6cbc326b --company=acme --endpoint=https://clock.example.com --token-file=token`,

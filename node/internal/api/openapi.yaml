@@ -279,7 +279,8 @@ paths:
         counts are of the whole company or of a team, whatever the page holds, and may be some seconds older than the
         page. An employee without a derived day has the status `not_known_yet` and `folded` false. `counts` leaves such
         employees out: `not_folded` counts them. A filter by status does not find them either. With `team`
-        the page has employees of the roster alone.
+        the page has employees of the roster alone. People with the status `not_employed` are listed and counted only if `status`
+        asks for them, so a page with `next` can be short or empty.
       parameters:
         - name: date
           in: query
@@ -879,6 +880,10 @@ paths:
         tokens of identity providers are not stored, and so are not listed.
       parameters:
         - {name: subject, in: query, description: Lists only those of this person or kiosk., schema: {$ref: "#/components/schemas/EmployeeID"}}
+        - name: sponsor
+          in: query
+          description: Lists only the API keys and the codes for payroll that wait if this owner loses her role.
+          schema: {$ref: "#/components/schemas/EmployeeID"}
         - {name: cursor, in: query, description: The `next` of the previous page., schema: {type: string}}
       responses:
         "200":
@@ -939,7 +944,8 @@ paths:
       tags: [Credentials]
       summary: Keep a key whose maker is no longer an owner
       description: |
-        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`.
+        For owners and operators. The caller becomes accountable for the key, which is then no longer `orphaned`, and works again. The same
+        goes for a code for the role payroll, and for its device.
       parameters:
         - {name: id, in: path, required: true, description: The `id` of the key's credential., schema: {type: string}}
       requestBody:
@@ -949,6 +955,55 @@ paths:
             schema: {type: object, additionalProperties: false}
       responses:
         "204": {description: The key is kept.}
+        default: {$ref: "#/components/responses/Refused"}
+  /v1/company/self-approval:
+    get:
+      operationId: readSelfApproval
+      tags: [Credentials]
+      summary: Whether self-approval waits for an owner's answer
+      description: |
+        For owners and operators. The setting `self_approval` applies to a change that nobody else on the roster could make or
+        approve. For all other changes it needs an owner's confirmation, which lasts until somebody else gets a role. Turning the
+        setting on while several people have roles confirms it too.
+      responses:
+        "200":
+          description: The state, and the people whom an answer covers.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [state, people]
+                properties:
+                  state: {type: string, enum: ["off", alone, asks, confirmed, declined], description: "`alone`: at most one person has a role."}
+                  people:
+                    type: array
+                    description: The owners, managers and payroll clerks on the roster who have not left.
+                    items: {$ref: "#/components/schemas/NamedSubject"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        default: {$ref: "#/components/responses/Refused"}
+    put:
+      operationId: answerSelfApproval
+      tags: [Credentials]
+      summary: Confirm or decline self-approval
+      description: |
+        For owners and operators. A confirmation also covers the managers and clerks whose role comes from a link, a code or an
+        identity provider. It is refused with `upgrading` until the company's `features` have `self_approval`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [people, confirmed]
+              properties:
+                people:
+                  type: array
+                  description: The ids of the `people` that were read. If somebody has got a role since, the status is 409.
+                  items: {$ref: "#/components/schemas/EmployeeID"}
+                confirmed: {type: boolean}
+      responses:
+        "204": {description: The answer is stored.}
         default: {$ref: "#/components/responses/Refused"}
   /v1/employees/{employee}/days:
     parameters:
@@ -3245,6 +3300,11 @@ paths:
                 from: {type: string, format: date}
                 to: {type: string, format: date}
                 sites: {type: array, maxItems: 20, items: {type: string}, description: None for the whole company.}
+                sealed_files:
+                  type: boolean
+                  description: |
+                    Also offers the sealed files, which show a person's other sites and some days around the period. It is false by
+                    default, and refused with `upgrading` until the company's `features` have `sealed_files`.
                 days: {type: integer, minimum: 1, maximum: 90, description: How long the link lasts.}
       responses:
         "201":
@@ -3273,13 +3333,13 @@ paths:
       summary: What an inspector's link grants
       description: |
         The routes below this path take the link's key as their bearer token, and log each use. A wrong, expired or ended
-        link gets 404.
+        link gets 404. After a restore, an older link gets 503 `awaits_review` until an owner or an operator has reviewed the access.
       security: []
       parameters:
         - {name: company, in: query, required: true, schema: {type: string}}
       responses:
         "200":
-          description: The link, with the closed periods that lie wholly within its dates.
+          description: The link. If it has `sealed_files`, `periods` are the closed periods that lie wholly within its dates.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Inspection"}
@@ -3310,7 +3370,7 @@ paths:
       operationId: inspectStatements
       tags: [Seals]
       summary: The sealed file of a period for an inspector
-      description: Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
+      description: A link without `sealed_files` gets 403. Reasons, badges and kinds of absence are withheld, and so are the statements of people without a day at the link's sites.
       security: []
       parameters:
         - {name: period, in: path, required: true, schema: {$ref: "#/components/schemas/Name"}}
@@ -5590,7 +5650,13 @@ components:
         made_at: {type: string, format: date-time}
         ends_at: {type: string, format: date-time, description: Absent if the credential does not expire.}
         used_at: {type: string, format: date-time, description: "When a key was last used, to within an hour."}
-        orphaned: {type: boolean, description: "The key's maker or keeper is no longer an owner, so an owner should keep or end it."}
+        orphaned: {type: boolean, description: "The maker or keeper of this key or code for payroll is no longer an owner, so it waits until an owner keeps it."}
+        waits:
+          type: string
+          description: |
+            Why it gets 503 `awaits_review`. `owner_removed`: it is `orphaned`, or was added through a device that is. `restored`: it is from
+            before a restore that no owner or operator has reviewed.
+        left: {type: boolean, description: "Its holder's employment has ended, so a device can only deliver its last punches."}
     Timesheet:
       type: object
       required: [from, to, zone, complete, outstanding, employees]
@@ -7469,7 +7535,9 @@ components:
         from: {type: string, format: date}
         to: {type: string, format: date}
         sites: {type: array, items: {type: string}}
+        sealed_files: {type: boolean}
         expires_at: {type: string, format: date-time}
+        waits: {type: string, description: "In an owner's list, `restored` if the link waits for the review after a restore."}
     InspectionUse:
       type: object
       required: [id, label, what, at]
@@ -8346,7 +8414,7 @@ components:
         made_by: {type: string, description: "Who chose the URL, at `made_at`. It is missing once that person has been erased."}
         made_by_name: {type: string, description: "That person's name in the roster, in lists only."}
         made_at: {type: string, format: date-time}
-        orphaned: {type: boolean, description: "Its maker is no longer an owner, so an owner should save it again or remove it."}
+        orphaned: {type: boolean, description: "Its maker is no longer an owner, so it sends nothing until an owner saves it again. It then sends the changes that it has missed."}
         waiting: {type: integer, description: How many changes wait for another attempt.}
         given_up: {type: integer, description: How many changes are no longer retried.}
         testing: {type: boolean, description: A test delivery has been asked for and has no result yet.}
@@ -9274,6 +9342,7 @@ components:
             - suspended
             - unknown_field
             - upgrading
+            - awaits_review
             - unavailable
         final:
           type: boolean
@@ -9412,7 +9481,8 @@ components:
         `overloaded`: nothing was written. `unavailable`: the punch may be committed or not. `suspended`: an operator has
         stopped the company for a while. `degraded`: a read that is not served at the present level. `unknown_field`:
         `field` is not known to the release of this node, and nothing was written. `upgrading`: the request needs a feature
-        that waits until an upgrade is final, and nothing was written; no punch gets this answer. Keep the punch, also after many such
+        that waits until an upgrade is final, and nothing was written; no punch gets this answer. `awaits_review`: the API key or the
+        inspector's link waits for an owner's decision, and nothing was written; no punch gets this answer either. Keep the punch, also after many such
         answers. Not final: send the same id again after `Retry-After`.
       headers:
         Punchclock-Node: {$ref: "#/components/headers/Node"}

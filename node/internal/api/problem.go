@@ -37,6 +37,7 @@ var refusals = map[punch.Code]struct {
 	punch.Suspended:        {http.StatusServiceUnavailable, "The company is suspended"},
 	punch.UnknownField:     {http.StatusServiceUnavailable, "This node does not know a field"},
 	punch.Upgrading:        {http.StatusServiceUnavailable, "The upgrade is not final yet"},
+	punch.AwaitsReview:     {http.StatusServiceUnavailable, "This access waits for an owner"},
 	punch.Unavailable:      {http.StatusServiceUnavailable, "The service is unavailable"},
 }
 

@@ -155,6 +155,8 @@ type decision struct {
 	// barred has the outcomes of the entries that must be refused, by their indexes. An earlier attempt has found that they change the
 	// actor's own pay, or that they are in doubt.
 	barred map[int]roster.Outcome
+	// lacksApprovers says that the attempt has assumed self-approval, because Facts.Approvers was not loaded.
+	lacksApprovers bool
 
 	addressed map[string][]string               // the people to whom this change has given each e-mail address
 	rules     func() (*attendance.Rules, error) // compiles the stored rules on first use
@@ -163,7 +165,7 @@ type decision struct {
 }
 
 // Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues, a *NeedsPlan,
-// a *NeedsBalance, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
+// a *NeedsBalance, a *NeedsApprovers, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again

@@ -100,7 +100,7 @@ func (d *decision) checkCorrects(employee string) error {
 func (d *decision) mayApproveCorrection(employee string) bool {
 	now := d.stored.Now
 	workDate := board.Today(now, *d.stored.settingsOn(attendance.DateOf(now.UTC())), d.zone)
-	return MayApprove(d.By, employee, d.member(employee), d.stored.settingsOn(workDate).SelfApproval)
+	return d.mayApproveOn(workDate, employee)
 }
 
 // CorrectionDecision accepts or refuses a requested correction. A manager may not accept her own request, but she may
@@ -125,7 +125,7 @@ func (c CorrectionDecision) decide(d *decision) error {
 	}
 	if c.Decision == attendance.Accepted && entry.Decision == attendance.Requested && !d.mayApproveCorrection(entry.Employee) {
 		return refuse(punch.Forbidden, "id", "this request is your own or that of the manager who enrolled you; "+
-			"another manager must accept it, unless the company turns on the setting self_approval")
+			"another manager must accept it, unless an owner turns on or confirms the setting self_approval")
 	}
 	decided := correction.Decision(c)
 	replayed, err := correction.CheckDecision(&entry, &decided)

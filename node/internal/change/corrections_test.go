@@ -25,6 +25,7 @@ var (
 func shopWithTeams(selfApproval bool) *Facts {
 	f := shop()
 	f.Defaults.SelfApproval = selfApproval
+	f.Approvers = new(Approvers) // nobody else could approve
 	for id, team := range map[string]string{"ben": "bar", "lea": "bar", "mia": "kitchen", "kim": "kitchen"} {
 		p := f.People["ben"]
 		p.ID, p.Team = id, team

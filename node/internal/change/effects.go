@@ -193,7 +193,7 @@ func (d *decision) settingsChanged(from attendance.Date, _, next *attendance.Set
 // including defaults, and not just what was stored. Errors are ignored here, because the change's rule has already
 // decoded both the old and the new document.
 func (d *decision) documentChanged(key DocumentKey, _, next *jsontext.Value) {
-	if key.Name == LayoutsDocument || key.Name == AnswersDocument {
+	if key.Name == LayoutsDocument || key.Name == AnswersDocument || key.Name == SelfApprovalDocument {
 		d.audit("document", key.Name, next)
 		return
 	}

@@ -131,6 +131,8 @@ type Facts struct {
 	OtherOwner   bool // the company has an owner besides Needs.RolesOf
 	MakerRevoked bool // the access of Needs.Maker has just been revoked
 
+	Approvers *Approvers // loaded only in response to a NeedsApprovers
+
 	// Plans and worked hours.
 
 	Timelines  map[string]attendance.Timeline  // by employee

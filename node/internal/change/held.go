@@ -79,7 +79,7 @@ func (h HeldRows) decide(d *decision) error {
 // isOwnHeld reports whether the rows of an employee must be left to somebody else than the actor, because a row that is never imported
 // can be an unpaid absence or a shorter day.
 func (d *decision) isOwnHeld(employee string) bool {
-	return employee != "" && d.By.Is(employee) && !d.selfApproval()
+	return employee != "" && d.By.Is(employee) && !d.selfApproval(employee)
 }
 
 // HeldDismissal takes the held rows of some dates off the checklist. It leaves the kinds that the actor may not import, and her own rows.

@@ -180,7 +180,7 @@ func (c LeaveDecision) decide(d *decision) error {
 func (d *decision) leaveCaller(employee string) leave.Caller {
 	return leave.Caller{
 		Manages: d.By.Reach(rights.DecideRequest) != auth.None, Today: d.today, Now: d.stored.Now,
-		MayApprove: MayApprove(d.By, employee, d.member(employee), d.selfApproval()),
+		MayApprove: d.mayApproveOn(d.today, employee),
 	}
 }
 

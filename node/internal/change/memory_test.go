@@ -113,7 +113,10 @@ func decideLoading(r *Request, f *Facts, change Change) (*Plan, error) {
 		plan, err := Decide(r, f, change)
 		var hours *NeedsHours
 		var colleagues *NeedsColleagues
+		var approvers *NeedsApprovers
 		switch {
+		case errors.As(err, &approvers):
+			f.Approvers = new(Approvers) // nobody else could approve
 		case errors.As(err, &hours):
 			f.Hours[hours.Employee] = Hours{Rules: f.ruleSet()}
 		case errors.As(err, &colleagues):

@@ -95,6 +95,9 @@ func (list Settings) decide(d *decision) error {
 		})
 	}
 	d.warnOfLaterVersions(list)
+	if err := d.followSelfApproval(); err != nil {
+		return err
+	}
 	return d.followBank()
 }
 

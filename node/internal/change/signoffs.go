@@ -54,8 +54,8 @@ func (p RunPeople) check(d *decision) error {
 		}
 	}
 	for _, id := range p.Employees {
-		if d.By.Is(id) && !d.selfApproval() {
-			return refuse(punch.Forbidden, "self_approval", "another manager must sign off your own hours, unless the company turns on self_approval")
+		if d.By.Is(id) && !d.selfApproval(id) {
+			return refuse(punch.Forbidden, "self_approval", "another manager must sign off your own hours, unless an owner turns on or confirms self_approval")
 		}
 	}
 	if !d.stored.Profile.SignsOff() {

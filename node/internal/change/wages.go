@@ -19,7 +19,7 @@ const MaxRateEdits = 1000
 
 // ErrOwnRate refuses a change to the actor's own rate.
 var ErrOwnRate error = &punch.Error{Code: punch.Forbidden, Field: "self_approval",
-	Message: "this is your own rate; another owner or someone in payroll must set it, unless the company turns on self_approval"}
+	Message: "this is your own rate; another owner or someone in payroll must set it, unless an owner turns on or confirms self_approval"}
 
 // RateEdit stores a person's rate in place of the one with the same date and job, or removes that one.
 type RateEdit struct {
@@ -132,7 +132,7 @@ func (d *decision) editRate(e RateEdit) roster.Outcome {
 	switch {
 	case e.Remove && old == nil, !e.Remove && old != nil && old.PaysLike(&e.Rate):
 		return roster.Outcome{}
-	case slices.Contains(d.selves(), e.Employee) && !d.selfApproval():
+	case slices.Contains(d.selves(), e.Employee) && !d.selfApproval(e.Employee):
 		return roster.Outcome{Err: ErrOwnRate}
 	case e.Remove:
 		rates = rates.Without(&e.Rate)

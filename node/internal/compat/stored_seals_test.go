@@ -189,7 +189,8 @@ func storeSeals(s *site) func() {
 	}
 }
 
-// watchInspection makes a link for an inspector, and reads the sealed file through it.
+// watchInspection makes a link for an inspector, and opens it. Its sealed files are not compared, because a link of an
+// earlier release no longer offers them.
 func (s *site) watchInspection(day string) {
 	operator := s.link("operator", "oskar")
 	s.awaitLink(operator)
@@ -199,7 +200,9 @@ func (s *site) watchInspection(day string) {
 	if err != nil {
 		s.Fatalf("the inspector's link %s has no key: %v", link, err)
 	}
-	s.watchGet(values.Get("key"), "/v1/inspection/statements/sealed?company="+company, "amendment")
+	s.watch("the inspector's link", "Zoll", func() string {
+		return s.member(s.call(values.Get("key"), "GET", "/v1/inspection?company="+company, ""), "label")
+	})
 }
 
 // writeFixtures keeps what the release has served, if the flag asks for it.

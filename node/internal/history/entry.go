@@ -30,7 +30,8 @@ var (
 		"holidays", "schedules", "settings", "profile", "zone", "period", "rebuild", "export", "export_layouts", "employee export",
 		"sign-in code", "sign-in", "sign-out", "revocation", "calendar", "mail", "source_names", "source assigned", "source retired",
 		"import_answers", "held_rows", "held_rows_dismissed", "restore_review", "restore", "restore_wait", "closing_request", "company closing",
-		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", PunchesKind, WagesKind)
+		"webhook", "company", "move", "limit", "suspension", "erasure", "retention", "shift_drafts", "inspection", "api_key", "self_approval",
+		PunchesKind, WagesKind)
 )
 
 // Origin says who made an entry, and when.

@@ -173,7 +173,7 @@ func (d *Decision) Validate(by Caller) error {
 	case d.State != Cancelled && !by.Manages:
 		return refuse(punch.Forbidden, "state", "only a manager may approve or decline leave")
 	case d.State == Approved && !by.MayApprove:
-		return refuse(punch.Forbidden, "id", "another manager must approve your own leave, unless the company turns on self_approval")
+		return refuse(punch.Forbidden, "id", "another manager must approve your own leave, unless an owner turns on or confirms self_approval")
 	case d.State == Declined && strings.TrimSpace(d.Reason) == "":
 		return punch.InvalidField("reason", "is required to decline a request")
 	}

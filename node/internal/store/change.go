@@ -171,7 +171,10 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		var balance *change.NeedsBalance
 		var leave *change.NeedsLeave
 		var rota *change.NeedsRota
+		var approvers *change.NeedsApprovers
 		switch {
+		case errors.As(err, &approvers):
+			err = l.loadApprovers(ctx)
 		case errors.As(err, &hours):
 			err = l.loadHours(ctx, hours)
 		case errors.As(err, &colleagues):

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/day/held"
 	"github.com/punchclock/punchclock/node/internal/payable"
 	"github.com/punchclock/punchclock/node/internal/rota"
@@ -67,6 +68,7 @@ var documents = map[string]any{
 	"company_documents/export_layouts":   payroll.Layouts{},
 	"company_documents/inspections":      inspection.Links{},
 	"company_documents/profile":          settings.Profile{},
+	"company_documents/self_approval":    change.StoredAnswer{},
 	"company_documents/wages":            wages.Options{},
 	"employee_documents/bank:paid:":      bank.Paid{},
 	"employee_documents/bank:kept:":      bank.Paid{},

@@ -21,6 +21,8 @@ const (
 	HeldRows         Feature = "held_rows"
 	SiteLunches      Feature = "site_lunches"
 	Questions        Feature = "questions"
+	SealedFiles      Feature = "sealed_files"
+	SelfApproval     Feature = "self_approval"
 	// PayLists is the list that a closing freezes, and with it the settled hours of banked overtime.
 	PayLists Feature = "pay_lists"
 )
@@ -56,6 +58,8 @@ var Table = []Row{
 		"statements.rules.settings.workplace.sites.deduct_lunch", "statements.rules.settings.workplace.sites.usual_lunch",
 	}},
 	{Feature: Questions, Members: []string{"company_documents/profile.confirmed"}},
+	{Feature: SealedFiles, Members: []string{"company_documents/inspections.links.sealed_files"}},
+	{Feature: SelfApproval, Members: []string{"company_documents/self_approval"}, Routes: []string{"PUT /v1/company/self-approval"}},
 	{Feature: PayLists, Members: []string{
 		"employee_documents/pay:", "employee_documents/bank:settled:", "employee_documents/bank:kept:", "employee_documents/bank:paid:.offsets",
 		"statements.pay",

@@ -1,10 +1,14 @@
 package routes
 
-const saveExclusions = "PUT /v1/payroll/layouts/excluding"
+const (
+	saveExclusions = "PUT /v1/payroll/layouts/excluding"
+	linkWithFiles  = "POST /v1/inspections?"
+	inspectedFile  = "GET /v1/inspection/statements/{period}" // it needs linkWithFiles
+)
 
 // WithNewMembers are the requests of Life whose route the previous release has, but whose body has a member that waits in
 // upgrade.Table. No other step may have the same request.
-var WithNewMembers = []string{saveExclusions}
+var WithNewMembers = []string{saveExclusions, linkWithFiles, inspectedFile}
 
 // Life is the life of a small company in UTC. Before it begins, anna has punched 15 days ago and again today, and the
 // kiosk door has reported itself. Besides the values of Remember it needs these: the company's id as company, today's
@@ -31,8 +35,10 @@ var Life = []Step{
 	{1, "owner", "GET /v1/roster/employees", ""},
 	{3, "owner", "GET /v1/roster/settings", ""},
 	{2, "owner", "GET /v1/company", ""},
-	{9, "owner", "PUT /v1/company", `{"name":"Cafe","self_approval":true,"sign_off":true,"pay_period":{"rhythm":"weekly","anchor":"{-16}"}}`},
-	{7, "owner", "POST /v1/company/holidays", `{"country":"DE"}`},
+	{10, "owner", "PUT /v1/company", `{"name":"Cafe","self_approval":true,"sign_off":true,"pay_period":{"rhythm":"weekly","anchor":"{-16}"}}`},
+	{3, "operator", "GET /v1/company/self-approval", ""},
+	{5, "operator", "PUT /v1/company/self-approval", `{"people":["mia"],"confirmed":true}`},
+	{8, "owner", "POST /v1/company/holidays", `{"country":"DE"}`},
 	{0, "owner", "GET /v1/presets", ""},
 	{0, "owner", "GET /v1/countries", ""},
 	{0, "owner", "GET /v1/regions", ""},
@@ -145,11 +151,12 @@ var Life = []Step{
 	{6, "owner", "POST /v1/inspections", `{"label":"Case 12","from":"{-16}","to":"{-1}","days":7}`},
 	{9, "{inspector}", "GET /v1/inspection?company={company}", ""},
 	{14, "{inspector}", "GET /v1/inspection/days?company={company}&from={-16}&to={-10}", ""},
+	{7, "owner", linkWithFiles, `{"label":"Case 13","from":"{-16}","to":"{-1}","days":7,"sealed_files":true}`},
 	{8, "{inspector}", "GET /v1/inspection/statements/first?company={company}", ""},
 	{3, "owner", "GET /v1/inspections", ""},
 	{6, "owner", "DELETE /v1/inspections/{inspection}", ""},
 	// The host has an empty label, so a node neither asks a name server for it nor connects to anything.
-	{5, "owner", "POST /v1/webhooks", `{"webhook":"hr","url":"https://hr..invalid/in","kinds":["retention"]}`},
+	{5, "operator", "POST /v1/webhooks", `{"webhook":"hr","url":"https://hr..invalid/in","kinds":["retention"]}`},
 	{4, "owner", "PUT /v1/webhooks/hr", `{"url":"https://hr..invalid/in","kinds":["erasure"]}`},
 	{1, "owner", "GET /v1/webhooks", ""},
 	{4, "owner", "POST /v1/webhooks/hr/test", `{}`},

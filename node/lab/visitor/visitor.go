@@ -163,6 +163,7 @@ func (v *Visitor) send(ctx context.Context, stop Stop, caller, request, body str
 func judge(stop Stop, status int, body string) (string, error) {
 	var result struct {
 		Code    punch.Code
+		Field   string
 		Refused []any
 		Held    int
 		DryRun  bool `json:"dry_run"`
@@ -171,6 +172,8 @@ func judge(stop Stop, status int, body string) (string, error) {
 	onlyAsks := result.DryRun && result.Held == len(result.Refused)
 	switch {
 	case stop.Withholds && status == http.StatusServiceUnavailable && result.Code == punch.Upgrading:
+		return "", nil
+	case stop.Withholds && status == http.StatusForbidden && result.Field == "sealed_files": // the link that offers them was withheld
 		return "", nil
 	case stop.Withholds:
 		return "", fmt.Errorf("%d %.300s; want 503 with the code %s", status, strings.TrimSpace(body), punch.Upgrading)

@@ -33,6 +33,7 @@ var leftOut = map[string]string{
 	"POST /v1/waiting-time/decisions":             "it stores the rows of POST /v1/corrections",
 	"POST /v1/pay-runs/misplaced-punches":         "it stores the rows of POST /v1/corrections",
 	"POST /v1/imports/parts":                      "it stores the rows of POST /v1/corrections",
+	"PUT /v1/company/self-approval":               "its list of people changes with other journeys' roles; package visitor covers it",
 	"PUT /v1/company/closing-request":             "the drill closes companies without a request",
 	"PUT /v1/me/push":                             needsPush,
 	"POST /v1/me/push/devices":                    needsPush,

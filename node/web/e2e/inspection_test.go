@@ -58,6 +58,7 @@ func TestAnInspectorReadsOneSiteUntilTheLinkEnds(t *testing.T) {
 	owner.enter("Who is it for?", hostile)
 	owner.enter("From", s.DateIn(-70))
 	owner.hit("Soho")
+	owner.hit("Include sealed files")
 	owner.sound()
 	owner.hit("Create link")
 	owner.sees("shown only once")

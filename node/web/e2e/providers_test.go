@@ -111,4 +111,13 @@ other: {issuer: %[1]q, client-id: other, client-secret-file: %[2]q, company: eu-
 	if got := api[struct{ Punches []object }](s, s.token, "GET /v1/employees/nadia/punches", nil, http.StatusOK); len(got.Punches) != 2 {
 		t.Errorf("nadia has the punches %v, want two", got.Punches)
 	}
+
+	// Once she has left, a new sign-in says so.
+	operator := s.TokenOf("operator", "root")
+	api[object](s, operator, "PUT /v1/employees/nadia?rebuild=1", object{"employment": []object{{"last_day": s.DateIn(-2)}}}, http.StatusNoContent)
+	p.await(`(fetch("/v1/me", { headers: { Authorization: "Bearer " + JSON.parse(localStorage.getItem("punchclock.session")).token } })
+		.then((r) => window.refused ||= r.status === 403), window.refused)`)
+	js[bool](p, `localStorage.clear(), true`)
+	signIn("/")
+	p.sees("Your employment has ended")
 }

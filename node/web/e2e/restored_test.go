@@ -89,10 +89,10 @@ func TestOwnerReviewsARestore(t *testing.T) {
 	api[object](s, s.token, "PUT"+review, first, 403)
 	p.hit("Today")
 	p.hit("Check who has access")
-	p.sees("Whatever was ended after the backup works again")
+	p.sees("Whatever was ended after the backup is back")
 	p.sound()
 	p.hit("I have reviewed all access")
-	p.await(`!document.body.innerText.includes("works again")`)
+	p.await(`!document.body.innerText.includes("after the backup is back")`)
 	if due := api[object](s, olga, "GET"+review, nil, 200); len(due) > 0 {
 		t.Errorf("after the review, %v is due", due)
 	}

@@ -20,7 +20,7 @@ func TestAnInspectorSeesTheChosenDatesAndSitesOnly(t *testing.T) {
 	s.sealWeek()
 	owner := s.SessionOf(s.OwnerCode("mia"))
 	grant := func(from int, sites ...string) object {
-		return object{"label": "Case 12", "from": s.DateIn(from), "to": s.DateIn(-1), "sites": sites, "days": 7}
+		return object{"label": "Case 12", "from": s.DateIn(from), "to": s.DateIn(-1), "sites": sites, "days": 7, "sealed_files": true}
 	}
 	Call[object](s, s.TokenOf("manager", "max"), "POST /v1/inspections", grant(-9), 403)
 	Call[object](s, owner, "POST /v1/inspections", grant(-9, "paris"), 400)

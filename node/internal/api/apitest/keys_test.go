@@ -89,10 +89,10 @@ func TestAKeyBelongsToTheCompany(t *testing.T) {
 	if got := s.send(otto, "POST /v1/api-keys", object{"name": "Last", "scopes": apikey.Scopes}, nil); got.status < 400 {
 		t.Errorf("an owner who has just been demoted made a key: %s", got.body)
 	}
-	Call[object](s, key, "PUT /v1/employees/otto", object{"employment": []object{{"last_day": s.DateIn(-2)}}}, 204)
-	Call[object](s, olga, "DELETE /v1/sessions/all/otto", nil, 200)
 	orphan := s.onlyKey(olga)
 	Call[object](s, olga, "PUT /v1/api-keys/"+orphan.ID+"/keeper", object{}, 204)
+	Call[object](s, key, "PUT /v1/employees/otto", object{"employment": []object{{"last_day": s.DateIn(-2)}}}, 204)
+	Call[object](s, olga, "DELETE /v1/sessions/all/otto", nil, 200)
 	if kept := s.onlyKey(olga); !orphan.Orphaned || kept.Orphaned || kept.KeptBy.Subject != "olga" {
 		t.Errorf("the key is %+v after its maker has left, and %+v once it is kept", orphan, kept)
 	}

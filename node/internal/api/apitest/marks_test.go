@@ -101,7 +101,7 @@ type markCaller struct {
 func (s *markedShop) everyKindOfCaller() map[string]markCaller {
 	all := map[string]markCaller{
 		"a stranger":                {},
-		"an inspector":              {token: s.inspectorsKey(s.owner)},
+		"an inspector":              {token: s.inspectorsKey(s.owner, object{"sealed_files": true})},
 		"another company's manager": {token: newShop(s.T, "ana").Token},
 		"Ana":                       {s.TokenOf("employee", "ana"), auth.Identity{Role: auth.Employee, Employee: "ana"}},
 		"her colleague":             {s.TokenOf("employee", "ben"), auth.Identity{Role: auth.Employee, Employee: "ben"}},

@@ -1,6 +1,7 @@
 package apitest
 
 import (
+	"maps"
 	"net/url"
 	"strings"
 	"testing"
@@ -11,9 +12,12 @@ import (
 )
 
 // inspectorsKey makes a link for an inspector, and returns its key.
-func (s *Shop) inspectorsKey(by string) string {
+func (s *Shop) inspectorsKey(by string, more ...object) string {
 	s.T.Helper()
 	grant := object{"label": "Tax office", "from": s.DateIn(-10), "to": s.DateIn(80), "days": 90}
+	for _, members := range more {
+		maps.Copy(grant, members)
+	}
 	_, fragment, _ := strings.Cut(Call[struct{ Path string }](s, by, "POST /v1/inspections", grant, 201).Path, "#")
 	values, err := url.ParseQuery(fragment)
 	s.must(err)

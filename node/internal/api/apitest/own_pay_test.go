@@ -255,7 +255,9 @@ func TestOwnPayLeavesOthersAlone(t *testing.T) {
 	}{
 		{"the command", "mia", newOwnedShop, nil, byCommand},
 		{"an integration", "hr-system", newOwnedShop, nil, byJSON},
-		{"self-approval", "mia", newOwnedShop, []string{`PUT /v1/company {"self_approval":true}`}, byWorkbook},
+		{"self-approval", "mia", newOwnedShop, []string{
+			`PUT /v1/company {"self_approval":true}`, `PUT /v1/company/self-approval {"people":["olga"],"confirmed":true}`,
+		}, byWorkbook},
 		{"no owner", "mia", newFarShop, nil, byCSV},
 	} {
 		t.Run(r.name, func(t *testing.T) {

@@ -80,7 +80,7 @@ var payMoves = []payMove{
 // the form of exports, or they sign off or freeze hours, or edit the checklist. /v1/punch-files only reads a file.
 var leavesHoursAlone = regexp.MustCompile(`^/v1/(me/|sign-in/|session|codes|invitations|mail/|credentials|api-keys|webhooks|inspections|` +
 	`revocations|sources/|source-names/|payroll/layouts/|periods/|punch-files|company/sign-in|providers/|people/[^/]+/pin|` +
-	`wages|restore/review|company/closing-request|import-answers|imports|pay-runs/(sign-offs|held-rows)|employees/[^/]+/(roles|devices))`)
+	`wages|restore/review|company/(closing-request|self-approval)|import-answers|imports|pay-runs/(sign-offs|held-rows)|employees/[^/]+/(roles|devices))`)
 
 func TestEveryRouteThatCanChangeHoursHasAMove(t *testing.T) {
 	t.Parallel()

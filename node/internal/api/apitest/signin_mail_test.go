@@ -109,4 +109,11 @@ func TestCodesByMailAreNoWayIn(t *testing.T) {
 	address(s, olga, "anna", "anna@cafe.example")
 	offered(s, "mail/code", right, 404)
 	deviceCode(s, planted, 401)
+
+	// A leaver is told why she cannot sign in, once she has proved her address.
+	address(other, other.Token, "lena", "lena@cafe.example")
+	Call[object](other, other.Token, "PUT /v1/employees/lena?rebuild=1", object{"employment": []object{{"last_day": s.DateIn(-2)}}}, 204)
+	if got := Call[object](s, "", "POST /v1/sign-in/mail/code", mailed("lena@cafe.example"), 403); got["field"] != "active_to" {
+		t.Errorf("the leaver's code gives %v, want a refusal for active_to", got)
+	}
 }

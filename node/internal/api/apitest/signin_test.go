@@ -1,6 +1,7 @@
 package apitest
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -119,7 +120,7 @@ func TestEndingAccessEndsPasskeys(t *testing.T) {
 		key.try(s, 200)
 		c.end(c.id)
 		t.Log(c.id)
-		key.try(s, 404)
+		key.try(s, cmp.Or(map[string]int{"left": 403}[c.id], 404)) // a leaver is told why
 	}
 }
 

@@ -24,7 +24,7 @@ const groups = [
   ["api_key"],
   ["webhook"],
   ["roles"],
-  ["sign-in", "sign-in code", "sign-out", "revocation", "restore_review", "restore", "restore_wait"],
+  ["sign-in", "sign-in code", "sign-out", "revocation", "self_approval", "restore_review", "restore", "restore_wait"],
   ["closing_request", "company closing"],
 ] as const;
 

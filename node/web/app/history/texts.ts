@@ -108,6 +108,7 @@ export const kind = texts({
   revocation: ["Signed out everywhere", "Überall abgemeldet", "Todas las sesiones cerradas", "خروج من كل الأجهزة", "已在所有设备退出"],
   calendar: ["Calendar link", "Kalenderlink", "Enlace de calendario", "رابط التقويم", "日历链接"],
   mail: ["Email preferences", "E-Mail-Einstellungen", "Preferencias de correo", "تفضيلات البريد", "邮件偏好"],
+  self_approval: ["Self-approval", "Selbstgenehmigung", "Autoaprobación", "الاعتماد الذاتي", "自我审批"],
   restore_review: [
     "Review of access after a restore",
     "Prüfung der Zugriffe nach Wiederherstellung",

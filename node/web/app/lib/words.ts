@@ -27,6 +27,13 @@ export const word = texts({
 
 /** What a person reads for each error code of the API, unless the screen knows better. */
 export const problem = texts({
+  awaits_review: [
+    "Your access is paused. Ask an owner to keep it under Settings, Access.",
+    "Ihr Zugriff ruht. Bitten Sie einen Inhaber, ihn in den Einstellungen zu behalten.",
+    "Tu acceso está en pausa. Pide a un propietario que lo conserve en Ajustes.",
+    "صلاحيتك متوقفة. اطلب من أحد المالكين إبقاءها من الإعدادات.",
+    "您的权限已暂停。请让所有者在“设置”中确认保留。",
+  ],
   invalid: [
     "Check your entries and try again.",
     "Bitte prüfen Sie Ihre Eingaben.",

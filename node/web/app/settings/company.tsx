@@ -7,6 +7,7 @@ import { date, startOfWeek, weekdays } from "../lib/format";
 import { changed } from "../lib/merge";
 import { Card } from "../lib/ui";
 import { signOffWord } from "../signoff/words";
+import { SelfApproval } from "../today/self-approval";
 import { AppliesFrom, Check, Choice, SettingsForm } from "./controls";
 import { saved } from "./impact";
 import { enteredPeriod, PayPeriodFields } from "./pay-period";
@@ -40,7 +41,8 @@ function Profile(): VNode {
 }
 
 export function Company({ versions }: { versions: Rules[] }): VNode {
-  const { today } = useApp().company;
+  const { company, may } = useApp();
+  const { today } = company;
   const draft = useDraft(versions);
   const { value, set } = draft;
   return (
@@ -70,6 +72,7 @@ export function Company({ versions }: { versions: Rules[] }): VNode {
           </div>
           <Check label={t("self_approval")} value={value.self_approval} set={(self_approval) => set({ self_approval })} />
         </SettingsForm>
+        {may.govern && <SelfApproval always />}
       </Card>
     </>
   );
