@@ -95,13 +95,19 @@ func (in Import) table(ctx context.Context, kind roster.Kind, file io.Reader, sc
 	if r.Has(totalHoursColumn) {
 		compared.hoursOfDay = hoursOfDay(r, sorted.timed)
 	}
+	var known *names.Index
+	if opts.IDsFromNames {
+		if known, err = in.Store.Everyone(ctx, in.Change.Company); err != nil {
+			return Result{}, err
+		}
+	}
 	return in.rows(ctx, kind, source{file: r, all: func(yield func(row) bool) {
 		n := 0
 		for l := range r.Rows {
 			next := row{number: l.Number, err: l.Err, cells: l, findings: l.Doubts, otherPart: outsidePart(n, &opts.Options)}
 			n++
 			if opts.IDsFromNames {
-				next.set("employee", idFromName(fullName(next)))
+				next.set("employee", idOfName(fullName(next), known))
 			}
 			if next.err == nil {
 				next.err = sorted.apply(&next, l)

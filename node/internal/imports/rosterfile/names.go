@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/punchclock/punchclock/node/internal/table"
+	"github.com/punchclock/punchclock/node/internal/text/names"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -26,6 +27,16 @@ func withoutIDs(schema table.Schema) table.Schema {
 // latin replaces the letters that table.Fold does not reduce to ASCII, in the same way as the form for adding a person
 // does.
 var latin = strings.NewReplacer("ø", "o", "ł", "l")
+
+// idOfName returns the id for a row of a file without ids. Someone who was added under another id, as the owner is, keeps that id if nobody
+// else has her name.
+func idOfName(name string, known *names.Index) string {
+	derived := idFromName(name)
+	if id, err := known.Find(name); err == nil && !known.Has(derived) {
+		return id
+	}
+	return derived
+}
 
 // idFromName derives an employee's id for a file without ids. The id depends on nothing but the name, so a second import adds
 // nobody twice.
