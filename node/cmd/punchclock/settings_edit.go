@@ -20,15 +20,16 @@ type settingsEdit struct {
 
 // Apply implements rosterfile.Store.
 func (e settingsEdit) Apply(ctx context.Context, r *change.Request, c change.Change) (*change.Plan, error) {
-	list, isSettings := c.(change.Settings)
+	file, isSettings := c.(change.SettingsFile)
 	if !isSettings {
 		return e.DB.Apply(ctx, r, c)
 	}
 	return e.DB.Apply(ctx, r, change.Rules(func(stored *attendance.RuleSet) (d settings.Draft, _ error) {
 		company := board.Company{Settings: stored.Settings}
-		for i := range list {
-			s := company.On(list[i].EffectiveFrom)
-			s.EffectiveFrom = list[i].EffectiveFrom
+		for i := range file.Settings {
+			from := file.Settings[i].EffectiveFrom
+			s := company.On(from)
+			s.EffectiveFrom = from
 			e.edit(&s)
 			d.Settings = append(d.Settings, s)
 		}

@@ -126,6 +126,7 @@ func (a *API) decide(c *call) (reply, error) {
 	var w struct {
 		Decision string `json:"decision"`
 		Reason   string `json:"reason"`
+		Version  string `json:"version"`
 	}
 	d := correction.Decision{Author: c.caller.Subject}
 	if err := correction.ParseID("id", c.r.PathValue("id"), &d.Correction); err != nil {
@@ -138,7 +139,7 @@ func (a *API) decide(c *call) (reply, error) {
 	if d.Decision, d.Reason, err = correction.ParseDecision(w.Decision, w.Reason); err != nil {
 		return reply{}, err
 	}
-	return a.answerCorrection(c, "", func(string) (change.Change, error) { return change.CorrectionDecision(d), nil })
+	return a.answerCorrection(c, w.Version, func(string) (change.Change, error) { return change.CorrectionDecision(d), nil })
 }
 
 // correctionsPage returns the correction after which a page begins, and the size of the page.

@@ -258,7 +258,8 @@ func (a *API) readPersonalAllowances(c *call) (reply, error) {
 }
 
 func (a *API) putAllowances(c *call) (reply, error) {
-	p := c.parameters()
+	p := c.parameters("rebuild")
+	how := roster.Change{Rebuild: p.flag("rebuild")}
 	employee := c.r.PathValue("employee")
 	if employee != "" {
 		p.fail(a.authorizeLeave(c, employee))
@@ -271,5 +272,5 @@ func (a *API) putAllowances(c *call) (reply, error) {
 	if err := policy.Validate(); err != nil {
 		return reply{}, err
 	}
-	return a.answerApplied(c, roster.Change{}, change.Allowances{Employee: employee, Policy: policy})
+	return a.answerApplied(c, how, change.Allowances{Employee: employee, Policy: policy})
 }

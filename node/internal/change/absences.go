@@ -33,15 +33,26 @@ func (list Absences) needs() (n Needs, _ error) {
 		n.Absences = append(n.Absences, fold.Span{Employee: list[i].Employee, From: list[i].Date, To: list[i].Date})
 		n.Entries = append(n.Entries, list[i].Employee)
 	}
+	n.People = n.Entries
+	n.Documents = []DocumentKey{{Name: AllowancesDocument}}
 	return n, nil
 }
 
 func (list Absences) decide(d *decision) error {
+	policy, err := d.stored.policy("")
+	if err != nil {
+		return err
+	}
 	index := d.stored.entryIndex()
 	unpaid := d.unpaidLeave()
 	for i := range list {
 		a := &list[i]
 		d.entry(a.Employee, func() roster.Outcome {
+			if !a.Remove && !d.next.hasAbsence(a.Employee, a.ID, a.Absence) {
+				if err := d.checkAccount(&policy, a.Employee, a.Absence); err != nil {
+					return roster.Outcome{Err: err}
+				}
+			}
 			o := d.putBesideUnpaid(*a, unpaid)
 			if opening := d.recentOpening(a, index); opening != nil && o.State == roster.Created {
 				o.Remark(table.AfterOpening, "is deducted from the opening balance of %s; if that balance has deducted it already, raise the balance first", opening.Date)

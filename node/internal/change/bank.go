@@ -22,8 +22,8 @@ func (d *decision) checkKeepsBank(s *attendance.Settings, later []attendance.Set
 	if bank.Exists(inOrder(remaining, cmp.Compare)) || bank.Exists(later) {
 		return nil
 	}
-	return refuse(punch.Conflict, "pay.overtime_bank", "must stay in one version of the settings, because people's accounts depend on it; "+
-		"to stop banking, keep its months and leave out the kinds of day")
+	return d.guard(lastBank, refuse(punch.Conflict, "pay.overtime_bank", "must stay in one version of the settings, "+
+		"because people's accounts depend on it; to stop banking, keep its months and set the kinds of day to null"))
 }
 
 // EntersBank returns the employee for whom a change makes an entry in the bank, if it does.

@@ -43,20 +43,20 @@ type Change interface {
 
 // This lists the changes that are not batches, and checks that they implement Change.
 var _ = []Change{
-	ImportAnswers{}, ImportedShifts{},
+	ImportAnswers{}, ImportedShifts{}, SettingsFile{}, SchedulesFile{},
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},
 	TimeDecision{}, ImportParts{}, Rezone{}, Rates{}, WageOptions{}, Upgrade{}, HeldRows{}, HeldDismissal{},
 }
 
-// Request says who makes a change, to which company, and with which options. If Today is zero, an import may change any
-// date, because the protection of old days is then off.
+// Request says who makes a change, to which company, and with which options. If Today is zero, it is the date in the company's
+// time zone.
 type Request struct {
 	roster.Change
 	By      access.Actor
 	IfMatch etag.Condition
-	// Seen is the version of the day on which a Correction was made, if the caller has named it.
+	// Seen is the version of the day on which a Correction or a CorrectionDecision was made, if the caller has named it.
 	Seen string
 	// Home is where the caller expects the company, which spares the store a lookup. The change fails with NotHome if the
 	// company is elsewhere. If Home is empty, the store finds the company itself.
@@ -85,12 +85,10 @@ func (r *Request) Needs(c Change) (Needs, error) {
 	n.People = append(slices.Clip(n.People), r.selves()...)
 	action := actionOf(c)
 	n.Owner = (action == rights.WriteRoster || action == rights.MakeCorrection) && !r.By.Governs()
-	switch c := c.(type) {
+	switch c.(type) {
 	case Correction:
 		if r.By.Reach(rights.DecideRequest) == auth.None {
 			n.Targets = nil // a request changes no day, and an employee must not hold the lock for a long chain
-		} else if r.Seen != "" {
-			n.Days = []fold.DayKey{c.day()}
 		}
 	case ImportParts:
 		n.OpenRequestsOf = new(r.By.Person()) // Only the corrections of her own days become requests.
@@ -158,6 +156,9 @@ type decision struct {
 	// lacksApprovers says that the attempt has assumed self-approval, because Facts.Approvers was not loaded.
 	lacksApprovers bool
 
+	overrides map[Override]bool // those that the caller has named
+	lifted    []lifting         // the uses of them
+
 	addressed map[string][]string               // the people to whom this change has given each e-mail address
 	rules     func() (*attendance.Rules, error) // compiles the stored rules on first use
 
@@ -165,7 +166,7 @@ type decision struct {
 }
 
 // Decide returns what a change must write. It does not modify f. If the error is a *NeedsHours, a *NeedsColleagues, a *NeedsPlan,
-// a *NeedsBalance, a *NeedsApprovers, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
+// a *NeedsDay, a *NeedsBalance, a *NeedsApprovers, a *NeedsRota or a *NeedsLeave, the caller must add those facts and call Decide again.
 //
 // Whether a change alters the actor's own pay is known only once the whole plan exists (see ownPay). If it does, a single
 // change is refused with ErrOwnPay. In a batch only the responsible entries are refused, and the batch is decided again
@@ -175,6 +176,7 @@ func Decide(r *Request, f *Facts, c Change) (*Plan, error) {
 	barred := make(map[int]roster.Outcome)
 	for {
 		d := &decision{Request: r, stored: f, next: f.clone(), action: actionOf(c), barred: barred, addressed: make(map[string][]string)}
+		d.overrides = overridesOf(r, c)
 		d.rules = sync.OnceValues(func() (*attendance.Rules, error) { return attendance.NewRules(f.ruleSet()) })
 		if err := d.run(c); err != nil {
 			return nil, err
@@ -230,6 +232,7 @@ func (d *decision) run(c Change) (err error) {
 	if len(d.plan.History) == 0 && len(d.plan.Audit) == 0 {
 		return nil
 	}
+	d.logLiftings()
 	if d.version != nil {
 		if err := d.IfMatch.Check(*d.version); err != nil {
 			return err
@@ -278,7 +281,10 @@ func (d *decision) checkReach(employees ...string) error {
 func (d *decision) entry(subject string, rule func() roster.Outcome) {
 	outcome, barred := d.barred[len(d.subjects)]
 	if !barred {
-		outcome = rule()
+		earlier := len(d.lifted)
+		if outcome = rule(); !isStored(outcome) {
+			d.lifted = d.lifted[:earlier] // an override that has changed nothing is not logged
+		}
 	}
 	d.subjects = append(d.subjects, subject)
 	d.plan.Outcomes = append(d.plan.Outcomes, outcome)
@@ -317,18 +323,17 @@ func (d *decision) withhold() (found bool) {
 // rota, and not for an operator.
 func (d *decision) hasOwner() bool { return d.stored.HasOwner || d.By.Has(auth.Owner) }
 
-// keepsOldDays reports whether the days before today must stay as they are. A rebuild lifts this protection. It also does
-// not apply until the company has a punch from before today, so that a new company can import its whole roster on its
-// first day.
-func (d *decision) keepsOldDays() bool { return !d.Rebuild && d.stored.FirstPunch < d.Today }
+// hasOldDays reports whether the company has a punch from before today. Until then no day needs protection, so that a new
+// company can import its whole roster on its first day.
+func (d *decision) hasOldDays() bool { return d.stored.FirstPunch < d.today }
 
-// spareOldDays refuses a record that takes effect before today, unless old days may change (see keepsOldDays).
+// spareOldDays refuses a record that takes effect before today, unless the caller has asked for a rebuild.
 func (d *decision) spareOldDays(from attendance.Date) error {
-	if from >= d.Today || !d.keepsOldDays() {
+	if from >= d.today || !d.hasOldDays() {
 		return nil
 	}
-	return punch.Errorf(punch.Conflict, "a rule from %s would change days before today: give it a date from %s on, "+
-		"or use --rebuild (rebuild=1 in the API) to recalculate those days", from, d.Today)
+	return d.guard(oldDays, punch.Errorf(punch.Conflict, "a rule from %s would change days before today: give it a date from %s on, "+
+		"or use --rebuild (rebuild=1 in the API) to recalculate those days", from, d.today))
 }
 
 func refuse(code punch.Code, field, format string, args ...any) error {

@@ -27,10 +27,6 @@ func (c Correction) needs() (Needs, error) {
 	return n, correction.Validate(c.Employee, &c.Correction)
 }
 
-func (c Correction) day() fold.DayKey {
-	return fold.DayKey{Employee: c.Employee, Date: c.WorkDate}
-}
-
 func (c Correction) decide(d *decision) error {
 	if err := d.checkCorrects(c.Employee); err != nil {
 		return err
@@ -42,7 +38,7 @@ func (c Correction) decide(d *decision) error {
 		d.plan.Correction = known
 		return correction.CheckReplay(&known, c.Employee, c.Correction)
 	}
-	if err := d.checkSeen(c.day()); err != nil {
+	if err := d.checkSeen(correction.Entry(c), c.Author); err != nil {
 		return err
 	}
 	if rule := d.stored.settingsOn(c.WorkDate).OutsideShift; correction.RequestsOvertime(&c.Correction) && (rule == nil || !rule.OvertimeRequests) {
@@ -135,6 +131,9 @@ func (c CorrectionDecision) decide(d *decision) error {
 	if !replayed {
 		decided.MadeAt = d.stored.Now
 		correction.Decide(&entry, decided)
+		if err := d.checkSeen(entry, c.Author); err != nil {
+			return err
+		}
 		if err := d.checkTimeOff(entry); err != nil {
 			return err
 		}

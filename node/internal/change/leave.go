@@ -27,6 +27,7 @@ func (a Allowances) needs() (Needs, error) {
 	n := leaveNeeds(LeaveKey{Employee: a.Employee})
 	n.Periods = a.Policy.InLieu != nil
 	n.KeptFrom = a.Policy.YearStarts != 0
+	n.Past = true
 	return n, nil
 }
 
@@ -63,6 +64,9 @@ func (a Allowances) decide(d *decision) error {
 	if err := d.checkYearStart(old, next); err != nil {
 		return err
 	}
+	if err := d.spareLeaveYears(account, a.Employee != "", next); err != nil {
+		return err
+	}
 	d.version = new(etag.Version(old))
 	if !same(old, next) {
 		d.next.Documents[DocumentKey{a.Employee, AllowancesDocument}], err = json.Marshal(next, json.Deterministic(true))
@@ -79,6 +83,43 @@ func (d *decision) checkYearStart(old, next leave.Policy) error {
 	if old.YearStarts != next.YearStarts && slices.ContainsFunc(old.Rules, frozen) {
 		return refuse(punch.Conflict, "year_starts", "cannot change, because leave is carried over from years whose records have been "+
 			"deleted; let the rules begin after %s, and enter opening balances", d.stored.KeptFrom)
+	}
+	return nil
+}
+
+// spareLeaveYears refuses the edits of a policy that name no year, and so would also change the leave years that are over: another start of
+// the year, and other days per year. A rule names its first year, so it may reach back. next replaces the account's policy of the company, or
+// its personal one.
+func (d *decision) spareLeaveYears(account leave.Account, isPersonal bool, next leave.Policy) error {
+	years := account.Company.YearStarts
+	edited := account
+	if isPersonal {
+		edited.Personal.Allowances = next.Allowances
+	} else {
+		account = leave.Account{Company: account.Company}
+		edited = account
+		edited.Company.Allowances = next.Allowances
+	}
+	// A year counts if it has punches, or if its balance is carried over.
+	first := years.YearOf(d.stored.FirstPunch)
+	for _, rule := range slices.Concat(account.Company.Rules, account.Personal.Rules) {
+		if rule.CarryOver != nil {
+			first = min(first, rule.FromYear)
+		}
+	}
+	if !isPersonal && next.YearStarts != years && (d.hasOldDays() || first < years.YearOf(d.today)) {
+		return d.guard(oldLeaveYears, refuse(punch.Conflict, "rebuild", "another start of the leave year would change everybody's balances, "+
+			"also those of past years; send rebuild=1 to recalculate them"))
+	}
+	for year := first; year < years.YearOf(d.today); year++ {
+		for _, allowance := range slices.Concat(account.Company.Allowances, account.Personal.Allowances) {
+			was, _ := account.Rule(allowance.Kind, year)
+			is, _ := edited.Rule(allowance.Kind, year)
+			if was.IsSet() && is.Kind != "" && !same(was.Quantity, is.Quantity) {
+				return d.guard(oldLeaveYears, refuse(punch.Conflict, "rebuild", "the days of %q would also change for the leave year %d; "+
+					"add a rule with from_year instead, or send rebuild=1 to recalculate the past years", allowance.Kind, year))
+			}
+		}
 	}
 	return nil
 }
@@ -139,7 +180,7 @@ func (in LeaveRequest) decide(d *decision) error {
 	if by.MayApprove {
 		r.State = leave.Approved
 	}
-	return d.admitLeave(r, in.ReplaceUnpaid)
+	return d.admitLeave(r)
 }
 
 // LeaveDecision approves, declines or cancels a leave request, and adds or removes the request's absences to match.
@@ -168,7 +209,7 @@ func (c LeaveDecision) decide(d *decision) error {
 	case err != nil || r.State == old.State:
 		return err
 	case r.State == leave.Approved:
-		return d.admitLeave(r, false)
+		return d.admitLeave(r)
 	}
 	for _, a := range d.stored.absencesOf(r) {
 		delete(d.next.Absences, DayKey{r.Employee, a.Date, r.AbsenceID()})
@@ -185,7 +226,7 @@ func (d *decision) leaveCaller(employee string) leave.Caller {
 }
 
 // admitLeave checks a request against the person's other leave and stores it, with its absences if it is approved.
-func (d *decision) admitLeave(r *leave.Request, replaceUnpaid bool) error {
+func (d *decision) admitLeave(r *leave.Request) error {
 	account, err := d.stored.account(r.Employee)
 	if err != nil {
 		return err
@@ -196,10 +237,13 @@ func (d *decision) admitLeave(r *leave.Request, replaceUnpaid bool) error {
 	absences := account.Calendar.Absences(&r.Input)
 	leftOut := false
 	if r.State == leave.Approved && r.Kind == leave.Sick {
-		if replaceUnpaid {
-			d.unpaidLeave().giveWay(r.Employee, absences)
+		unpaid := d.unpaidLeave()
+		kept, overlaps := unpaid.allBeside(r.Employee, absences)
+		if overlaps && d.lifts(staysUnpaid) {
+			unpaid.giveWay(r.Employee, absences)
 		} else {
-			absences, leftOut = d.unpaidLeave().allBeside(r.Employee, absences)
+			absences = kept
+			leftOut = overlaps
 		}
 		for _, a := range absences {
 			d.replaceLeave(r.Employee, a)
@@ -213,8 +257,11 @@ func (d *decision) admitLeave(r *leave.Request, replaceUnpaid bool) error {
 	if err := account.Admit(r, absences); err != nil {
 		return err
 	}
-	if r.State == leave.Approved {
-		for _, a := range absences {
+	for _, a := range absences {
+		if err := d.checkAccount(&account.Company, r.Employee, a); err != nil {
+			return err
+		}
+		if r.State == leave.Approved {
 			d.next.Absences[DayKey{r.Employee, a.Date, r.AbsenceID()}] = a
 		}
 	}
@@ -222,9 +269,6 @@ func (d *decision) admitLeave(r *leave.Request, replaceUnpaid bool) error {
 
 	if leftOut {
 		r.Warning = leave.StaysUnpaid
-	}
-	if from, inLieu := account.Company.InLieu[r.Kind]; inLieu && from <= r.To && !d.hasFlexitime(r.Employee, max(from, r.From)) {
-		r.Warning = leave.NoFlexitimeAccount
 	}
 	return nil
 }

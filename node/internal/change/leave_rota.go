@@ -60,7 +60,7 @@ func (d *decision) replanLeave(r *leave.Request, shifts []Delta[DayKey, *attenda
 		Before: leave.NewCalendar(timeline, rules),
 		After:  leave.NewCalendar(withShifts(timeline, shifts), rules),
 	}
-	if !d.Rebuild {
+	if !d.overrides[rebuild] {
 		replan.From = d.Today
 	}
 	absences := replan.Follow(&r.Input, d.next.absencesOf(r))

@@ -103,7 +103,7 @@ func repeats(sent, stored ledger.Entry, years leave.YearStart) bool {
 const overdrawAdvice = "pay out less, or send overdraw=1 to allow a negative balance"
 
 func (c BalanceEntry) checkFlexitimePayout(d *decision) error {
-	if c.Overdraw {
+	if d.lifts(overdraft) {
 		return nil
 	}
 	if d.stored.Balance == nil {
@@ -132,7 +132,7 @@ func (c BalanceEntry) checkLeavePayout(d *decision, policies *leave.Account) (ye
 	if payout.Year == 0 {
 		payout.Year = account.PayoutYear(&payout, func(date attendance.Date) bool { return d.checkOpen("date", date, date) != nil })
 	}
-	if c.Overdraw {
+	if d.lifts(overdraft) {
 		return payout.Year, nil
 	}
 	if account.OpenedAfter(payout.Kind, account.Company.YearStarts.CountsOn(&payout)) {
@@ -196,7 +196,8 @@ func (d *decision) checkEntryDate(years leave.YearStart, e *ledger.Entry) error 
 func (d *decision) checkOpen(field string, from, to attendance.Date) error {
 	for _, p := range inDateOrder(d.stored.Periods) {
 		if p.Closed && p.From <= to && from <= p.To {
-			return refuse(punch.Conflict, field, "would change the closed period from %s to %s; use a later date, or reopen it", p.From, p.To)
+			return d.guard(closedPeriod, refuse(punch.Conflict, field,
+				"would change the closed period from %s to %s; use a later date, or reopen it", p.From, p.To))
 		}
 	}
 	return nil

@@ -61,7 +61,7 @@ func (list Employees) needs() (Needs, error) {
 
 func (list Employees) decide(d *decision) error {
 	for i := range list {
-		d.entry(list[i].ID, func() roster.Outcome { return d.putPerson(&list[i]) })
+		d.entry(list[i].ID, func() roster.Outcome { return d.importPerson(&list[i]) })
 	}
 	for i, id := range d.subjects {
 		if o := &d.plan.Outcomes[i]; o.State == roster.Changed && same(d.stored.People[id], d.next.People[id]) {
@@ -102,12 +102,6 @@ func (e Employee) decide(d *decision) error {
 	} else if !e.Create {
 		return punch.Errorf(punch.NotFound, "there is no employee %s; send create=1 to add one", e.ID)
 	}
-
-	// Setting Today protects the old days, which an edit from a form may change only if it asks for a rebuild. The request
-	// is copied because it belongs to the caller.
-	request := *d.Request
-	request.Today = d.today
-	d.Request = &request
 
 	old.ID = e.ID
 	entry, err := e.Edit.Place(e.ID)
@@ -285,9 +279,9 @@ func (d *decision) emailHolder(p *StoredPerson) string {
 // checkZone refuses to change a person's time zone without a rebuild. The zone applies to all of her days, and if she has
 // moved, her old days were right in the old zone.
 func (d *decision) checkZone(p *StoredPerson) error {
-	if old, stored := d.stored.People[p.ID]; stored && old.Zone != p.Zone && d.keepsOldDays() {
-		return punch.Errorf(punch.Conflict, "another zone would change all old days of the employee: "+
-			"use --rebuild (rebuild=1 in the API) to recalculate those days")
+	if old, stored := d.stored.People[p.ID]; stored && old.Zone != p.Zone && d.hasOldDays() {
+		return d.guard(oldDays, punch.Errorf(punch.Conflict, "another zone would change all old days of the employee: "+
+			"use --rebuild (rebuild=1 in the API) to recalculate those days"))
 	}
 	return nil
 }

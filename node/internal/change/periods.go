@@ -87,7 +87,7 @@ func (p Period) judge(d *decision, closedAlready bool) error {
 	if p.Closed {
 		var refusal error
 		result.Completeness, refusal = payroll.Closing{Company: company, Last: p.To, Unsettled: &d.stored.Unsettled, Now: p.At}.Check(p.Settled)
-		if refusal != nil && !p.AcceptIncomplete && !closedAlready {
+		if refusal != nil && !closedAlready && !d.lifts(incompletePeriod) {
 			return refusal
 		}
 	} else {

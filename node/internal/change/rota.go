@@ -69,7 +69,7 @@ func (p Pattern) decide(d *decision) error {
 		}
 		changed := false
 		for _, key := range keys[id] {
-			o := set(d.next.Assignments, key, *p.Schedule, false, d.planner().MayChange(p.From))
+			o := set(d.next.Assignments, key, *p.Schedule, false, d.mayPlan(p.From))
 			if o.Err != nil {
 				return o.Err
 			}
@@ -146,6 +146,9 @@ func (d *decision) resolve(m *rota.Member, e rota.Edit, rules *attendance.Rules,
 		return writes, err
 	}
 	for _, w := range writes {
+		if w.Date < by.Today {
+			d.lifts(oldDays) // Resolve has accepted the date only for that reason
+		}
 		settings := d.stored.settingsOn(max(w.Date, d.today))
 		if err := m.CheckPosts(w.Date, w.Shift, settings); err != nil {
 			return writes, err
@@ -163,4 +166,11 @@ func (d *decision) storeShifts(id string, writes []rota.DateChange) {
 	}
 }
 
-func (d *decision) planner() *rota.Planner { return &rota.Planner{Today: d.Today, Rebuild: d.Rebuild} }
+func (d *decision) planner() *rota.Planner {
+	return &rota.Planner{Today: d.today, Rebuild: d.overrides[rebuild]}
+}
+
+// mayPlan refuses a change of the plan for a date before today, unless the caller has asked for a rebuild.
+func (d *decision) mayPlan(date attendance.Date) error {
+	return d.guard(oldDays, (&rota.Planner{Today: d.today}).MayChange(date))
+}

@@ -83,7 +83,7 @@ func (d *decision) takeDayOffBack(off DayKey) error {
 	if shift, stored := d.next.Shifts[off]; !stored || shift != nil || len(d.pairedWith(off)) > 0 {
 		return nil
 	}
-	if err := d.planner().MayChange(off.Date); err != nil {
+	if err := d.mayPlan(off.Date); err != nil {
 		return err
 	}
 	d.storeShifts(off.Employee, []rota.DateChange{{Date: off.Date, Reset: true}})
@@ -121,7 +121,7 @@ func (d *decision) giveDayOff(worked DayKey) error {
 	if shift, stored := d.next.Shifts[off]; stored && !hasWork(shift) {
 		return nil
 	}
-	if err := d.planner().MayChange(off.Date); err != nil {
+	if err := d.mayPlan(off.Date); err != nil {
 		return err
 	}
 	d.storeShifts(off.Employee, []rota.DateChange{{Date: off.Date, Off: true}})

@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"maps"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -37,8 +38,12 @@ type Schedules []attendance.Schedule
 
 func (Schedules) needs() (Needs, error) { return Needs{Schedules: true, Past: true}, nil }
 
-func (list Schedules) decide(d *decision) error {
+func (list Schedules) decide(d *decision) error { return list.put(d, nil) }
+
+// put stores the versions. texts is that of a SchedulesFile, or nil.
+func (list Schedules) put(d *decision, texts map[DayKey]jsontext.Value) error {
 	d.version = new(d.stored.Version(roster.Schedules))
+	latestBefore := inEffect(d.stored.Schedules)
 	for i := range list {
 		s := &list[i]
 		d.entry(patternRule+s.Name, func() roster.Outcome {
@@ -49,7 +54,10 @@ func (list Schedules) decide(d *decision) error {
 			if refusal == nil {
 				refusal = d.spareOldDays(s.EffectiveFrom)
 			}
-			return set(d.next.Schedules, DayKey{Name: s.Name, Date: s.EffectiveFrom}, *s, false, refusal)
+			key := DayKey{Name: s.Name, Date: s.EffectiveFrom}
+			o := set(d.next.Schedules, key, *s, false, refusal)
+			d.doubtOmissions(&o, latestBefore(DayKey{Name: s.Name, Date: s.EffectiveFrom + 1}), s, texts[key])
+			return o
 		})
 	}
 	return nil
@@ -66,10 +74,14 @@ func (list Settings) needs() (Needs, error) {
 	return n, nil
 }
 
-// decide lets only an owner or an operator change self_approval in a company that has an owner. For anyone else, each
+func (list Settings) decide(d *decision) error { return list.put(d, nil) }
+
+// put stores the versions. texts is that of a SettingsFile, or nil.
+//
+// It lets only an owner or an operator change self_approval in a company that has an owner. For anyone else, each
 // imported version must have the same value as the stored version in effect on its date, so that they can neither
 // schedule a change of the setting nor bring a scheduled one forward.
-func (list Settings) decide(d *decision) error {
+func (list Settings) put(d *decision, texts map[attendance.Date]jsontext.Value) error {
 	d.version = new(d.stored.Version(roster.Settings))
 	for i := range list {
 		s := &list[i]
@@ -78,6 +90,7 @@ func (list Settings) decide(d *decision) error {
 		}
 		d.entry(settingsSubject(s.EffectiveFrom), func() roster.Outcome {
 			whole := settings.WithWorkplace(*s, inOrder(d.next.Settings, cmp.Compare))
+			whole.RatesByCalendar = d.ratesByCalendar(s, texts[s.EffectiveFrom])
 			refusal := d.checkWorkplace(&whole)
 			if refusal == nil {
 				refusal = checkNewLabels(settingsLabels, whole, maps.Values(d.stored.Settings))
@@ -91,7 +104,11 @@ func (list Settings) decide(d *decision) error {
 			if refusal == nil {
 				refusal = d.spareOldDays(s.EffectiveFrom)
 			}
-			return set(d.next.Settings, s.EffectiveFrom, whole, false, refusal)
+			o := set(d.next.Settings, s.EffectiveFrom, whole, false, refusal)
+			if len(d.stored.Settings) > 0 {
+				d.doubtOmissions(&o, d.stored.settingsOn(s.EffectiveFrom), &whole, texts[s.EffectiveFrom])
+			}
+			return o
 		})
 	}
 	d.warnOfLaterVersions(list)

@@ -1,6 +1,7 @@
 package change
 
 import (
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access/rights"
 	"github.com/punchclock/punchclock/node/internal/day/correction"
 	"github.com/punchclock/punchclock/node/internal/fold"
@@ -59,11 +60,29 @@ func (d *decision) decideTime(decided *inbox.Decision, seen inbox.Seen) roster.O
 	return roster.Outcome{State: roster.Created}
 }
 
-// checkSeen refuses a correction if its request names a version of the day, and the day has changed since. An
-// employee's request decides nothing, so its day is not loaded.
-func (d *decision) checkSeen(key fold.DayKey) error {
-	if d.stored.Days == nil || d.stored.Days.Day(key, d.stored.Now).Version == d.Seen {
+// NeedsDay is the error with which Decide asks for Facts.Days, for the day of a correction.
+type NeedsDay struct{ fold.DayKey }
+
+func (n *NeedsDay) Error() string { return "the day of " + n.Employee + " is not loaded" }
+
+// checkSeen refuses a correction, or the decision about one, if the caller has named a version of the day and the day has changed since.
+// Without a version, it refuses to overturn what someone other than the author has decided, because the author may not have seen that.
+// An employee's request decides nothing, so its day is not loaded.
+func (d *decision) checkSeen(e correction.Entry, author string) error {
+	decides := e.Decision == attendance.Accepted && e.DecidesTime()
+	if e.Employee == "" || !d.By.Can(rights.DecideRequest) || (d.Seen == "" && !decides) {
 		return nil
 	}
-	return refuse(punch.Conflict, "version", "the day %s of %s has changed or has been decided meanwhile; read it again", key.Date, key.Employee)
+	key := fold.DayKey{Employee: e.Employee, Date: e.WorkDate}
+	if d.stored.Days == nil {
+		return &NeedsDay{key}
+	}
+	if d.Seen != "" && d.stored.Days.Day(key, d.stored.Now).Version != d.Seen {
+		return refuse(punch.Conflict, "version", "the day %s of %s has changed or has been decided meanwhile; read it again", key.Date, key.Employee)
+	}
+	if decides && d.stored.Days.Overturns(key, &e.Correction, author) {
+		return d.guard(othersDecision, refuse(punch.Conflict, "version", "some of this time of %s on %s has been decided otherwise; "+
+			"to overturn that, read the day's explanation and send its version", key.Employee, key.Date))
+	}
+	return nil
 }

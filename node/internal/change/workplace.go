@@ -164,7 +164,8 @@ func dropped(before, after *attendance.Workplace) string {
 // still remove the whole workplace, which is how a company stops using sites and jobs.
 func (d *decision) checkWorkplace(s *attendance.Settings) error {
 	before := d.stored.settingsOn(s.EffectiveFrom).Workplace
-	if gone := dropped(before, s.Workplace); gone != "" && d.stored.FirstPunch != attendance.MaxDate && (s.Workplace != nil || !d.Rebuild) {
+	gone := dropped(before, s.Workplace)
+	if gone != "" && d.stored.FirstPunch != attendance.MaxDate && (s.Workplace != nil || !d.lifts(usedWorkplace)) {
 		return refuse(punch.Conflict, "workplace", "hours may have been recorded for %s, so it cannot be removed; set retired to true instead", gone)
 	}
 	if s.Workplace == nil {

@@ -69,13 +69,8 @@ type Request struct {
 	Warning   string    `json:"warning,omitempty"` // for whoever makes or approves the request, never stored
 }
 
-// The values of Request.Warning.
-const (
-	// NoFlexitimeAccount is about time off in lieu that is paid, but deducted from nothing.
-	NoFlexitimeAccount = "no_flexitime_account"
-	// StaysUnpaid is about sickness that is not stored for some time, because unpaid leave covers that time.
-	StaysUnpaid = "stays_unpaid"
-)
+// StaysUnpaid is the Request.Warning about sickness that is not stored for some time, because unpaid leave covers that time.
+const StaysUnpaid = "stays_unpaid"
 
 // Query selects requests in descending order of their ids.
 type Query struct {

@@ -3,12 +3,14 @@ package punchfile
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/punchfile/undo"
+	"github.com/punchclock/punchclock/node/internal/table"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -71,7 +73,34 @@ func (p *Plan) findLacking(ctx context.Context) error {
 			p.MoreLacking++
 		}
 	}
+	if !p.file.isChecked {
+		p.doubtMoves()
+	}
 	return p.Err()
+}
+
+// doubtMoves holds back the new shifts of a file that lacks earlier ones, because any of them may be such a shift under another name or date.
+// A shift is not lacking in that sense if the file has a row for its day that is not imported.
+func (p *Plan) doubtMoves() {
+	f := p.file
+	i := slices.IndexFunc(p.Lacking, func(s undo.Shift) bool {
+		day := dayKey{s.Employee, attendance.DateOf(s.Punches[0].At)}
+		return f.blocked[day] == 0 && !f.skipped[day]
+	})
+	if i < 0 {
+		return
+	}
+	message := fmt.Sprintf("it may be a shift that has moved, because the file lacks shifts of an earlier version, such as that of %s on %s; "+
+		"undo the earlier import, or void those shifts", p.Lacking[i].Employee, attendance.DateOf(p.Lacking[i].Punches[0].At))
+	for _, employee := range f.Punches.employees {
+		punches := f.Punches.Of(employee)
+		hours := hoursByLine(punches)
+		for row := range rowsOf(punches) {
+			if line := row[0].Line; !p.recorded[line] {
+				f.Findings.Mark(table.Finding{Line: line, Code: table.MovedShift, Hours: hours[line], Message: message})
+			}
+		}
+	}
 }
 
 func groupRecords(records []*undo.Record) map[string][]*undo.Record {

@@ -88,13 +88,14 @@ type Plan struct {
 
 	repeats   bool // the file has a shift of an earlier import, unchanged or not
 	untouched []undo.Shift
+	recorded  map[int]bool // the lines of a timecard that have a punch which counts already
 }
 
 // Compare compares a file with what is stored, and gives its punches the ids under which they must be sent. It calls found
 // for each employee of a timecard, so that a caller need not hold the overlaps of a large file. The caller closes the result,
 // also after an error.
 func (f *File) Compare(ctx context.Context, source Source, found func(undo.Comparison)) (*Plan, error) {
-	p := &Plan{file: f, source: source}
+	p := &Plan{file: f, source: source, recorded: make(map[int]bool)}
 	if f.IsEmpty() || source == nil {
 		return p, nil
 	}
@@ -190,6 +191,9 @@ func (p *Plan) planCard(c card, stored []undo.Stored, found func(undo.Comparison
 		if !voided {
 			p.Counting++
 			p.repeats = true
+			if p.seeksLacking() {
+				p.recorded[each.Line] = true
+			}
 		}
 		if voided || p.voids.Restore(&each).Waits {
 			p.add(Restore, each)

@@ -124,7 +124,7 @@ func (o *office) plan(mode undo.Mode, rows string) (plan *Plan, overlaps []undo.
 func (o *office) planFile(mode undo.Mode, text string) (plan *Plan, overlaps []undo.Overlap, err error) {
 	file, err := Read(o.t.Context(), io.NewSectionReader(strings.NewReader(text), 0, int64(len(text))), o, Options{
 		Config: terminal.Config{Company: "office", Zone: time.UTC, Repeated: terminal.RepeatedRefuse}, Mode: mode, Latest: o.now, MaxLines: 10_000,
-		Table: table.Options{Answers: []string{"earlier_shift=add", "overlap=keep"}},
+		Table: table.Options{Answers: []string{"earlier_shift=add", "overlap=keep", "moved_shift=keep"}},
 		Refuse: func(line int, err error) {
 			if !table.IsHeld(err) {
 				o.t.Fatalf("line %d of %s: %v", line, text, err)

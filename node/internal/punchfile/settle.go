@@ -48,10 +48,14 @@ func (f *File) Settle(ctx context.Context, source Source, found func(undo.Compar
 		f.checkPay(days, long)
 	}
 	f.isChecked = true
+	asked := plan
 	for err == nil && f.withhold() {
 		plan.Close()
 		plan, err = f.Compare(ctx, source, func(undo.Comparison) {})
 	}
+	// Rows that are held back can shorten the file's dates, and the caller must still see the shifts that the doubt is about.
+	plan.Lacking = asked.Lacking
+	plan.MoreLacking = asked.MoreLacking
 	if err != nil {
 		return plan, err
 	}

@@ -166,6 +166,7 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 	for {
 		plan, err := change.Decide(r, l.Facts, c)
 		var planned *change.NeedsPlan
+		var day *change.NeedsDay
 		var hours *change.NeedsHours
 		var colleagues *change.NeedsColleagues
 		var balance *change.NeedsBalance
@@ -184,6 +185,8 @@ func (db *DB) decide(ctx context.Context, v *companyView, r *change.Request, nee
 		case errors.As(err, &rota):
 			l.RotaLoaded = true
 			err = l.loadTimelines(ctx, rota.Spans)
+		case errors.As(err, &day):
+			err = l.loadDays(ctx, []fold.DayKey{day.DayKey})
 		case errors.As(err, &planned):
 			err = l.loadPlan(ctx, planned)
 		case errors.As(err, &leave):

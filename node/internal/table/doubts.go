@@ -33,6 +33,7 @@ const (
 	TooOld          Code = "too_old"
 	EarlierShift    Code = "earlier_shift"
 	OverlapsEarlier Code = "overlaps_earlier"
+	MovedShift      Code = "moved_shift"
 	BesideLive      Code = "beside_live"
 	LosesCorrection Code = "loses_correction"
 	// Dependent holds a row back until the doubt about another row is answered.
@@ -42,6 +43,7 @@ const (
 // The doubts about people, time off and shifts.
 const (
 	Rehire         Code = "rehire"
+	EmptyCell      Code = "empty_cell"
 	Vacancy        Code = "vacancy"
 	NoLastDay      Code = "no_last_day"
 	BadgeOverlap   Code = "badge_overlap"
@@ -57,6 +59,9 @@ const (
 	OnlyStandby    Code = "standby"
 	UnplacedBreak  Code = "break_length"
 )
+
+// OmittedRule is the doubt about a version of the settings or of a work pattern that does not mention a stored rule.
+const OmittedRule Code = "left_out"
 
 // The doubts about balances and wage rates.
 const (
@@ -87,6 +92,8 @@ const (
 	ByTotal = "total"
 	// Same says that an id means the person whose id is nearly the same.
 	Same = "same"
+	// Stay says that empty cells leave the stored values as they are.
+	Stay = "stay"
 )
 
 // memory says to which later rows a remembered answer applies.
@@ -136,10 +143,14 @@ var doubts = map[Code]doubt{
 	TooOld:          keeping(never, "record the punches, for a manager to correct"),
 	EarlierShift:    {never, []answer{{"add", "both count"}}},
 	OverlapsEarlier: {never, []answer{}},
+	MovedShift:      keeping(never, "the earlier shifts count too"),
 	BesideLive:      keeping(never, "record the rows beside those punches, for a manager to correct"),
 	LosesCorrection: keeping(never, "replace the shift, and lose the correction"),
 
+	OmittedRule: {never, []answer{{"remove", "remove or reset what is left out"}}},
+
 	Rehire:         keeping(never, "employ the person again"),
+	EmptyCell:      {never, []answer{{Stay, "the stored values stay"}, {"remove", "remove the stored values"}}},
 	Vacancy:        keeping(forValue, "it is a person"),
 	NoLastDay:      {forLayout, []answer{{"calendar", "they are calendar days"}, {"weekdays", "they are the days from Monday to Friday"}}},
 	BadgeOverlap:   keeping(forLayout, "the holder who begins later gets the punches"),

@@ -36,7 +36,7 @@ components:
       additionalProperties: false
       description: |
         On which kinds of day overtime becomes time off. On a kind without a rule it is paid. Once a company has a bank, one version
-        of its settings must keep it; to stop banking, leave out the kinds of day.
+        of its settings must keep it; to stop banking, set the kinds of day to null.
       required: [months]
       properties:
         months: {type: integer, minimum: 1, maximum: 36, description: How long banked hours can be taken. What is left then is paid.}

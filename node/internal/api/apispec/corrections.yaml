@@ -225,6 +225,7 @@ components:
           type: string
           description: >-
             The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
+            So is a decision about time outside the shift that would overturn someone else's, and names no version.
     Corrections:
       type: object
       required: [corrections, more]
@@ -239,6 +240,10 @@ components:
       properties:
         decision: {type: string, enum: [accepted, refused]}
         reason: {type: string, maxLength: 500, description: Required for a refusal.}
+        version:
+          type: string
+          description: >-
+            The `version` of the day's explanation. It is needed to accept a request for time that has been decided otherwise.
     History:
       type: object
       required: [employee, date, changes]

@@ -30,6 +30,7 @@ paths:
         for her own leave in a company without `self_approval`. A request spans at most 366 days and starts within two
         years of today. Approved whole or half days of `sick` replace approved leave. Any other overlap with an absence is
         a conflict. So is a pending request that overlaps another, or exceeds a person's limit of 50.
+        Time off in lieu on a date without a flexitime account is a conflict in the field `flexitime_from`.
         A request may exceed the allowance. Sickness leaves out the time that unpaid leave covers.
       parameters:
         - {name: replace_unpaid, in: query, description: Lets a manager's entry of sickness replace unpaid leave too., schema: {type: boolean}}
@@ -118,6 +119,7 @@ paths:
       description: Kinds that are not listed follow the company's allowances.
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - {name: rebuild, in: query, description: "Allows other `days` or another `year_starts` to change leave years that are over.", schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -147,6 +149,7 @@ paths:
       summary: Replace the company's allowances
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - {name: rebuild, in: query, description: "Allows other `days` or another `year_starts` to change leave years that are over.", schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -191,8 +194,7 @@ components:
         warning:
           type: string
           description: |
-            Only in the response to a change. `no_flexitime_account` is for time off in lieu that is deducted from nothing, and
-            `stays_unpaid` for sickness of which some time was left out, because unpaid leave covers it.
+            Only in the response to a change. `stays_unpaid` is for sickness of which some time was left out, because unpaid leave covers it.
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
         may: {$ref: "#/components/schemas/Deeds"}

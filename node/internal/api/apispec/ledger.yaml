@@ -148,7 +148,7 @@ components:
       description: The flexitime or the banked overtime from which a kind of leave is taken. It is the present state, whichever year is read.
       required: [account, booked_seconds, pending_seconds]
       properties:
-        account: {type: boolean, description: "Without a flexitime account, such time off is paid and deducted from nothing."}
+        account: {type: boolean, description: "Without a flexitime account, such time off is refused."}
         balance_seconds: {type: integer, description: "Includes entries with later dates. Missing if there is no account, or days of it were deleted."}
         booked_seconds: {type: integer, description: Approved time off that is not deducted yet.}
         available_seconds: {type: integer, description: The balance less what is booked.}

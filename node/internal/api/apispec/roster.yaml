@@ -78,6 +78,9 @@ paths:
           request over 1 KiB at a time from a company.
         - Rules (settings, schedules, assignments) change days before today only with `rebuild`. Facts always do: the
           days are derived again. Another `zone` of an employee changes all old days, so it needs `rebuild` too.
+        - An entry is held back as a doubt if it would remove a stored rule by leaving it out (`left_out`), or a balance, a date of
+          employment, a site or a zone by an empty value (`empty_cell`). `null` removes a rule without a question, and so does
+          a request with `If-Match`. Settings that do not mention `workplace` or `rates_by_calendar` keep the stored value.
         - An entry that would take a colleague's id, badge or e-mail address is refused. So is one that would change the
           caller's own pay, in a company with an owner and without `self_approval`; if all would, the status is 403.
         - From level 2 of degradation on, and while the company moves, the answer is 503 with `Retry-After`.

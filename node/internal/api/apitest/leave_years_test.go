@@ -114,8 +114,8 @@ func TestBookedTimeOffInLieuIsNotAvailable(t *testing.T) {
 
 	s.wantView(shown("/v1/employees/max/leave-balances", hours+"account"), "false")
 	request := object{"id": IDAt(s.Now), "employee": "max", "kind": "leave", "from": s.DateIn(1), "to": s.DateIn(1)}
-	if got := Call[object](s, s.Token, "POST /v1/leave-requests", request, 201); got["warning"] != "no_flexitime_account" {
-		t.Errorf("time off in lieu without an account gives %v, want a warning", got)
+	if got := Call[object](s, s.Token, "POST /v1/leave-requests", request, 409); got["field"] != "flexitime_from" {
+		t.Errorf("time off in lieu without an account gives %v, want a refusal", got)
 	}
 }
 

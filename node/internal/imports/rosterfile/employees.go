@@ -146,6 +146,7 @@ func readFlexitime(e *roster.Employee, r row) (err error) {
 	}
 	e.FlexitimeFrom.Set = r.Has("flexitime_from")
 	e.Flexitime.Set = r.Has("flexitime_from") && r.Has("flexitime_balance")
+	e.FlexitimeIsEmpty = balance == ""
 	if from != "" {
 		e.FlexitimeFrom.Value, err = date("flexitime_from", from)
 	}

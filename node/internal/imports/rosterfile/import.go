@@ -226,12 +226,9 @@ func (in Import) rowsOfKind(ctx context.Context, kind roster.Kind, from source) 
 		}
 		return importRows(ctx, in, from, lengths.parse, absenceKeys, job)
 	case roster.Schedules:
-		parse := func(r row) (attendance.Schedule, error) { return attendance.ParseSchedule(r.text) }
-		key := func(v *attendance.Schedule) []string { return join(v.Name, v.EffectiveFrom.String()) }
-		return importRows(ctx, in, from, one(parse), key, jobOf[change.Schedules]())
+		return in.importSchedules(ctx, from)
 	case roster.Settings:
-		parse := func(r row) (attendance.Settings, error) { return attendance.ParseSettings(r.text) }
-		return importRows(ctx, in, from, one(parse), func(v *attendance.Settings) []string { return join(v.EffectiveFrom.String()) }, jobOf[change.Settings]())
+		return in.importSettings(ctx, from)
 	default:
 		return Result{}, punch.Errorf(punch.NotFound, "there are no roster records of the kind %s", kind)
 	}

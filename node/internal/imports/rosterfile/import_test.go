@@ -58,6 +58,10 @@ func (m *memory) Apply(_ context.Context, r *change.Request, c change.Change) (*
 		m.holidays = append(m.holidays, list...)
 	case change.Absences:
 		m.absences = append(m.absences, list...)
+	case change.SettingsFile:
+		c = list.Settings
+	case change.SchedulesFile:
+		c = list.Schedules
 	}
 	m.calls++
 	if m.fail != nil {

@@ -186,7 +186,7 @@ func (l *loop[T]) decide(ctx context.Context, items []*Item[T], doubtful bool) e
 	request.Answers = l.findings
 	if doubtful {
 		request.Observe = nil
-	} else if l.File != nil {
+	} else {
 		request.Withhold = func(outcomes []roster.Outcome) []int { return l.withheld(items, outcomes) }
 	}
 	c, err := l.Change(ctx, entries, request.DryRun)
@@ -273,8 +273,7 @@ func (l *loop[T]) account(item *Item[T], o roster.Outcome, plan *change.Plan) {
 	}
 }
 
-// judge passes the findings about an item to table.Findings.Judge. An entry in JSON has not been interpreted: it is an instruction, as
-// from a form, so what its decision remarks on is only noted.
+// judge passes the findings about an item to table.Findings.Judge.
 func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 	all := slices.Clone(item.Findings)
 	if o.State != roster.Unchanged && o.Err == nil {
@@ -282,7 +281,6 @@ func (l *loop[T]) judge(item *Item[T], o roster.Outcome) error {
 	}
 	for _, f := range o.Findings {
 		f.Message = l.Describe(item.Entries) + " " + f.Message
-		f.IsNote = l.File == nil
 		all = append(all, f)
 	}
 	if cmp.Or(item.Err, o.Err) != nil {

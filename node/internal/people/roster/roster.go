@@ -129,6 +129,8 @@ type Employee struct {
 	// Flexitime is the balance in seconds at the start of FlexitimeFrom. Without that date no balance is kept.
 	Flexitime     Cell[int64]
 	FlexitimeFrom Cell[attendance.Date]
+	// FlexitimeIsEmpty tells an empty cell from a stated balance of zero.
+	FlexitimeIsEmpty bool
 	// Site and Jobs are ids or names, and Jobs is a list such as "Bar, Serving". They apply from SiteFrom on. By default
 	// that is today, but for someone who has no past days they apply from the beginning.
 	Site, Jobs Cell[string]
