@@ -6,6 +6,7 @@ import { differences, useEdit } from "../lib/edit";
 import { type Explain, Field } from "../lib/form";
 import { Card } from "../lib/ui";
 import { FormDialog, Opens } from "../people/parts";
+import { usePastYears } from "./past-years";
 import { t, yearStart } from "./texts";
 
 type Policy = Schemas["LeaveAllowances"];
@@ -24,8 +25,11 @@ export function LeaveYear({ policy }: { policy: Policy }): VNode {
 
 function YearDialog({ policy, onClose }: { policy: Policy; onClose(): void }): VNode {
   const { value, bind, save } = useEdit(policy, (all) => ({ year_starts: String(all.year_starts ?? 1) }), { compare: differences });
-  const write = (stored: Policy): Promise<unknown> =>
-    call("put", "/v1/leave-allowances", {}, { allowances: stored.allowances, year_starts: Number(value.year_starts) }, stored);
+  const confirming = usePastYears("start");
+  const write = (stored: Policy): Promise<unknown> => {
+    const next = { allowances: stored.allowances, year_starts: Number(value.year_starts) };
+    return confirming((rebuild) => call("put", "/v1/leave-allowances", { rebuild }, next, stored));
+  };
   return (
     <FormDialog title={t("leaveYear")} onClose={onClose} onSubmit={() => save(write)} explain={explain}>
       <Field label={t("yearStarts")} hint={t("yearHint")}>

@@ -37,6 +37,10 @@ async function decideOn(version: string, correction: Schemas["NewCorrection"]): 
   }
 }
 
+async function versionOf({ employee, date }: Report["day"]): Promise<string | undefined> {
+  return (await call("get", "/v1/employees/{employee}/days/{date}/explanation", { employee, date })).version;
+}
+
 /** A change keeps its id until the day shows it, so neither a retry nor a second click stores it twice. */
 function useSave({ day, corrections, version }: Report, onSaved: (saved: Correction[]) => void): Save {
   const ids = useRef(new Map<string, string>()).current;
@@ -50,9 +54,10 @@ function useSave({ day, corrections, version }: Report, onSaved: (saved: Correct
       const id = ids.get(key) ?? newID(Date.now());
       ids.set(key, id);
       const correction = { ...change, id, employee: day.employee, work_date: day.date };
-      // Only the first part of a decision can name the version, because it changes the day itself.
-      const isDecision = change.source?.endsWith("-time") && !saved.length;
-      saved.push(await (isDecision && version ? decideOn(version, correction) : call("post", "/v1/corrections", {}, correction)));
+      const isDecision = change.source?.endsWith("-time");
+      // Each part of a decision changes the day, so the later parts need its new version.
+      const seen = isDecision && (saved.length ? await versionOf(day) : version);
+      saved.push(await (seen ? decideOn(seen, correction) : call("post", "/v1/corrections", {}, correction)));
     }
     onSaved(saved);
     refresh();

@@ -44,11 +44,25 @@ export function useEntries<K extends keyof Entries>(kind: K, employee?: string):
   return useLoad(`${kind} ${employee}`, () => readRoster<Entries[K]>(kind, employee));
 }
 
-/** The roster reports a refused entry in a successful response, so this throws it. */
-export async function saveEntry<K extends keyof Entries>(kind: K, entry: Entries[K], rebuild = false): Promise<void> {
-  const { refused } = await call("post", "/v1/roster/{kind}", { kind, rebuild }, entry as unknown as Schemas["RosterEntry"]);
+interface Saving {
+  rebuild?: boolean;
+  /** The answers that the form has settled, such as "empty_cell=remove". */
+  answer?: string[];
+}
+
+/**
+ * The roster reports a refused entry in a successful response, so this throws it. Answers are sent only once the node asks, because
+ * a node of the previous release refuses them.
+ */
+export async function saveEntry<K extends keyof Entries>(kind: K, entry: Entries[K], { rebuild, answer }: Saving = {}): Promise<void> {
+  const body = entry as unknown as Schemas["RosterEntry"];
+  const first = await call("post", "/v1/roster/{kind}", { kind, rebuild }, body);
+  const { refused } = first.held && answer ? await call("post", "/v1/roster/{kind}", { kind, rebuild, answer }, body) : first;
   if (refused[0]) throw new Refusal(refused[0] as unknown as Schemas["Problem"]);
 }
+
+/** Returns the doubt for which the roster has held an entry back. */
+export const doubtOf = (refusal: object): string | undefined => (refusal as { fault?: { code?: string } }).fault?.code;
 
 export async function findPerson(employee: string): Promise<Person | undefined> {
   try {

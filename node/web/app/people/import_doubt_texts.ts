@@ -116,6 +116,13 @@ export const doubtText = texts({
     "تتداخل هذه الصفوف مع ورديات مختلفة استُوردت سابقًا.",
     "这些行与之前导入的其他班次重叠。",
   ],
+  moved_shift: [
+    "This file lacks shifts of an earlier version. If they have moved to these rows, they would be paid twice, so undo the earlier import first.",
+    "In dieser Datei fehlen Schichten einer früheren Fassung. Wurden sie in diese Zeilen verschoben, zählen sie doppelt. Machen Sie dann zuerst den früheren Import rückgängig.",
+    "A este archivo le faltan turnos de una versión anterior. Si se han movido a estas filas, se pagarían dos veces: deshaz antes la importación anterior.",
+    "ينقص هذا الملف ورديات من نسخة سابقة. إن كانت قد نُقلت إلى هذه الصفوف فستُدفع مرتين، لذا تراجع عن الاستيراد السابق أولًا.",
+    "此文件缺少之前版本中的班次。如果它们已调到这些行，将被重复计薪，请先撤销之前的导入。",
+  ],
   beside_live: [
     "These rows overlap punches from a device or a manager. Both would stay, for a manager to correct.",
     "Diese Zeilen überschneiden sich mit Buchungen von Geräten oder Führungskräften. Beide blieben bis zu einer Korrektur bestehen.",
@@ -136,6 +143,13 @@ export const doubtText = texts({
     "Esto vuelve a dar de alta a alguien que se fue.",
     "هذا يعيد توظيف شخص ترك العمل.",
     "这会重新聘用已离职的员工。",
+  ],
+  empty_cell: [
+    "Empty cells would remove a saved start date, last day, flexitime balance, site or time zone.",
+    "Leere Zellen würden Gespeichertes entfernen: Eintritt, letzten Tag, Gleitzeitsaldo, Standort oder Zeitzone.",
+    "Las celdas vacías borrarían una fecha de inicio, un último día, un saldo de horas, una sede o una zona horaria guardados.",
+    "ستحذف الخلايا الفارغة قيمة محفوظة: تاريخ البدء أو اليوم الأخير أو رصيد الساعات أو الموقع أو المنطقة الزمنية.",
+    "空单元格会删除已保存的入职日期、最后工作日、弹性工时余额、工作地点或时区。",
   ],
   badge_overlap: [
     "Someone else has the badge at that time. The holder who begins later gets the punches.",
@@ -408,6 +422,8 @@ export const answerText = texts({
     "استبدال الورديات السابقة",
     "替换之前的班次",
   ],
+  stay: ["Keep the saved values", "Gespeicherte Werte behalten", "Conservar los valores guardados", "إبقاء القيم المحفوظة", "保留已保存的值"],
+  remove: ["Remove the saved values", "Gespeicherte Werte entfernen", "Borrar los valores guardados", "حذف القيم المحفوظة", "删除已保存的值"],
   add: ["Both shifts count", "Beide Schichten zählen", "Cuentan ambos turnos", "تُحتسب الورديتان", "两个班次都计入"],
   same: ["It is the same person", "Es ist dieselbe Person", "Es la misma persona", "إنه الشخص نفسه", "是同一个人"],
   lookalike_keep: ["It is another person", "Es ist eine andere Person", "Es otra persona", "إنه شخص آخر", "是另一个人"],

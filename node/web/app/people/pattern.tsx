@@ -5,14 +5,15 @@ import { accountOf } from "../balances/statement";
 import type { Schemas } from "../lib/api";
 import { useApp } from "../lib/context";
 import { differences, useEdit } from "../lib/edit";
-import { Field } from "../lib/form";
+import { type Explain, Field } from "../lib/form";
 import { duration } from "../lib/format";
 import { changed } from "../lib/merge";
 import { Link } from "../lib/router";
 import { Card, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { t as settings } from "../settings/texts";
-import { type Person, saveEntry, useEntries } from "./data";
+import { doubtOf, type Person, saveEntry, useEntries } from "./data";
+import { doubtText } from "./import_doubt_texts";
 import { type Editing, FormDialog, fullDate, Opens, Remove } from "./parts";
 import { t } from "./texts";
 
@@ -79,6 +80,8 @@ export function PatternCard({ person }: { person: Person }): VNode {
   );
 }
 
+const explain: Explain = (problem) => doubtText.maybe(doubtOf(problem) ?? "");
+
 function PatternDialog({ person: { employee }, assigned, onClose }: Editing & { assigned: Assignment[] }): VNode {
   const { today } = useApp().company;
   const schedules = useEntries("schedules");
@@ -89,10 +92,10 @@ function PatternDialog({ person: { employee }, assigned, onClose }: Editing & { 
   const roster = assigned.find((entry) => entry.from === from)?.roster;
   const save = (value: (name: string) => string): Promise<void> => {
     if (!schedules.data) throw schedules.error ?? new Error("the work patterns are not loaded");
-    return saveEntry("assignments", { employee, schedule: value("schedule"), from, roster }, past > 0);
+    return saveEntry("assignments", { employee, schedule: value("schedule"), from, roster }, { rebuild: past > 0 });
   };
   return (
-    <FormDialog title={t("assign")} onClose={onClose} onSubmit={save}>
+    <FormDialog title={t("assign")} onClose={onClose} onSubmit={save} explain={explain}>
       <Loaded from={schedules}>
         {(list) => (
           <Field label={t("pattern")}>
@@ -128,13 +131,15 @@ function FlexitimeDialog({ person, onClose }: Editing): VNode {
     flexitime_from: one.flexitime_from ?? today,
   });
   const { value, bind, save } = useEdit(person, view, { compare: (a, b) => differences(openingOf(a), openingOf(b)) });
-  const write = (stored: Person): Promise<void> =>
-    saveEntry("employees", {
+  const write = (stored: Person): Promise<void> => {
+    const entry = {
       employee: stored.employee,
       name: stored.name, // the roster requires it
       ...changed(view(stored), value),
       flexitime_from: value.flexitime_balance.trim() && value.flexitime_from,
-    });
+    };
+    return saveEntry("employees", entry, { answer: ["empty_cell=remove"] });
+  };
   return (
     <FormDialog title={t("setBalance")} onClose={onClose} onSubmit={() => save(write)}>
       <Field label={t("flexitime")} hint={t("balanceHint")}>

@@ -2,13 +2,14 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Schemas, useGet } from "../lib/api";
 import { allowed } from "../lib/context";
-import { Field } from "../lib/form";
+import { type Explain, Field } from "../lib/form";
 import { addDays, dateRange, duration } from "../lib/format";
 import { Card, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { kindName, term } from "../requests/kinds";
 import { SickButton } from "../requests/sick";
-import { type Person, saveEntry, useEntries, useToday } from "./data";
+import { explain as explainRequest } from "../requests/texts";
+import { doubtOf, type Person, saveEntry, useEntries, useToday } from "./data";
 import { type Editing, FormDialog, Opens } from "./parts";
 import { t } from "./texts";
 
@@ -106,6 +107,8 @@ function useDates(start: string, within?: Dates): [Dates, VNode] {
   return [{ from, to }, fields];
 }
 
+const explain: Explain = (problem) => (doubtOf(problem) === "replaces_leave" ? term("overlap") : explainRequest(problem));
+
 function AddDialog({ person: { employee, zone }, entered, onClose }: Editing & { entered: Range[] }): VNode {
   const [dates, fields] = useDates(useToday({ zone }));
   const [part, setPart] = useState("full");
@@ -115,9 +118,11 @@ function AddDialog({ person: { employee, zone }, entered, onClose }: Editing & {
   const replaced = entered
     .filter((old) => !old.id || old.id.startsWith("request:"))
     .filter((old) => old.from <= dates.to && old.to >= dates.from && (part === old.part || [part, old.part].includes("full")));
-  const save = (): Promise<void> => saveEntry("absences", { employee, kind, part, ...dates });
+  // Like a request, what is entered here was not booked in the program that an opening balance came from.
+  const answer = replaced.length ? ["opening=keep", "replaces_leave=keep"] : ["opening=keep"];
+  const save = (): Promise<void> => saveEntry("absences", { employee, kind, part, ...dates }, { answer });
   return (
-    <FormDialog title={t("addTimeOff")} onClose={onClose} onSubmit={save}>
+    <FormDialog title={t("addTimeOff")} onClose={onClose} onSubmit={save} explain={explain}>
       <div class="columns">
         <Field label={t("type")}>
           <select name="kind" onChange={(event) => setKind(event.currentTarget.value)}>

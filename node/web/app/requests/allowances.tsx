@@ -4,6 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { BankLedger } from "../balances/bank-ledger";
 import { Ledger, StatementButton } from "../balances/entries";
+import { usePastYears } from "../balances/past-years";
 import { Rules } from "../balances/rules";
 import { explainClosed, t as ledger } from "../balances/texts";
 import { LeaveYear } from "../balances/years";
@@ -21,8 +22,8 @@ import { t } from "./texts";
 type Policy = Schemas["LeaveAllowances"];
 type Allowance = Policy["allowances"][number];
 
-const put = (stored: Policy, allowances: Allowance[], in_lieu?: Policy["in_lieu"]): Promise<unknown> =>
-  call("put", "/v1/leave-allowances", {}, { allowances, in_lieu }, stored);
+const put = (stored: Policy, allowances: Allowance[], in_lieu?: Policy["in_lieu"], rebuild = false): Promise<unknown> =>
+  call("put", "/v1/leave-allowances", { rebuild }, { allowances, in_lieu }, stored);
 
 const find = ({ allowances }: Policy, kind?: string): Allowance | undefined => allowances.find((one) => one.kind === kind);
 
@@ -89,6 +90,7 @@ function KindDialog({ policy, kind, onClose }: { policy: Policy; kind?: string; 
   const { bind, save } = useEdit(policy, (all) => ({ days: String(find(all, kind)?.days ?? ""), in_lieu: inLieu(all, kind) }), {
     compare: differences,
   });
+  const confirming = usePastYears("days");
   const submit = (value: (name: string) => string): Promise<unknown> => {
     // Typing the translated name of a standard kind brings that kind back, with its absences.
     const standards = ["leave", "sick", "vacation", ...(banks ? ["banked_overtime"] : [])];
@@ -98,11 +100,8 @@ function KindDialog({ policy, kind, onClose }: { policy: Policy; kind?: string; 
       const at = stored.allowances.findIndex((one) => one.kind === kind || same(one, made));
       const dates =
         value("in_lieu") === inLieu(stored, kind) ? undefined : Object.entries({ ...stored.in_lieu, [made.kind]: value("in_lieu") });
-      return put(
-        stored,
-        at < 0 ? [...stored.allowances, made] : stored.allowances.map((one, i) => (i === at ? made : one)),
-        dates && Object.fromEntries(dates.filter(([, from]) => from)),
-      );
+      const allowances = at < 0 ? [...stored.allowances, made] : stored.allowances.map((one, i) => (i === at ? made : one));
+      return confirming((rebuild) => put(stored, allowances, dates && Object.fromEntries(dates.filter(([, from]) => from)), rebuild));
     });
   };
   return (
@@ -113,7 +112,6 @@ function KindDialog({ policy, kind, onClose }: { policy: Policy; kind?: string; 
         </Field>
       )}
       <Days {...bind("days")} label={t("perYear")} empty={t("noLimit")} />
-      <p class="soft">{ledger("allYears")}</p>
       <Field label={ledger("inLieu")} hint={ledger("inLieuHint")}>
         <input {...bind("in_lieu")} type="date" />
       </Field>
@@ -190,7 +188,6 @@ function OverrideDialog(props: Overriding): VNode {
       <Loaded from={load}>
         {(policy) => (
           <>
-            <p class="soft">{ledger("allYears")}</p>
             <OverrideForm {...props} policy={policy} />
             <h3>{ledger("rules")}</h3>
             <Rules {...props} policy={policy} />
@@ -208,13 +205,14 @@ function OverrideForm({ employee, kinds, policy, onClose }: Overriding & { polic
   const words = (all: Policy): object =>
     Object.fromEntries(kinds.map((kind) => [kindName(kind), find(all, kind)?.days ?? empty(find(all, kind))]));
   const { value, bind, save } = useEdit(policy, view, { compare: (a, b) => differences(words(a), words(b)) });
+  const confirming = usePastYears("days");
   const write = (stored: Policy): Promise<unknown> => {
     const edited = changed(view(stored), value);
     const allowances = [
       ...stored.allowances.filter(({ kind }) => !Object.hasOwn(edited, kind)),
       ...Object.entries(edited).flatMap(([kind, days]) => (days ? { kind, days: Number(days) } : [])),
     ];
-    return call("put", "/v1/employees/{employee}/leave-allowances", { employee }, { allowances }, stored);
+    return confirming((rebuild) => call("put", "/v1/employees/{employee}/leave-allowances", { employee, rebuild }, { allowances }, stored));
   };
   return (
     <Form onCancel={onClose} onSubmit={() => save(write).then(onClose).then(saved)}>

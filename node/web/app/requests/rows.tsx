@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { t as phoneText } from "../../src/messages.js";
 import { decisionText } from "../day/outside-words";
 import { reasonText } from "../day/reasons";
-import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
+import { address, call, Refusal, refresh, type Schemas, useLoad } from "../lib/api";
 import { allowed, type Offering, useApp } from "../lib/context";
 import { Action, Field, Form } from "../lib/form";
 import { date, dateTime } from "../lib/format";
@@ -166,8 +166,19 @@ export function CorrectionRow({ request }: { request: Schemas["Correction"] }): 
   const zone = explained?.day.zone || person?.zone || company.zone;
   const punch = (kind?: string, at?: string): string =>
     [kind && phoneText(`kind_${kind}`), at && !loading ? dateTime(at, zone) : date(day)].filter(Boolean).join(" · ");
-  const decide: RowProps["decide"] = (outcome, reason) =>
-    call("post", "/v1/corrections/{id}/decision", { id }, { decision: outcome === "approved" ? "accepted" : "refused", reason });
+  // The day's version overturns another decision, so it is sent only after the manager has been told about that decision.
+  const version = useRef<string | undefined>(undefined);
+  const decide: RowProps["decide"] = async (outcome, reason) => {
+    const body = outcome === "approved" ? { decision: "accepted" as const, version: version.current } : { decision: "refused" as const };
+    try {
+      return await call("post", "/v1/corrections/{id}/decision", { id }, { ...body, reason });
+    } catch (error) {
+      if (error instanceof Refusal && error.problem.field === "version") {
+        version.current = (await call("get", "/v1/employees/{employee}/days/{date}/explanation", { employee, date: day })).version;
+      }
+      throw error;
+    }
+  };
   const dispute = isDispute(request);
   const what = decisionText(request, (at) => dateTime(at, zone)) || t.maybe(`op_${op}`);
   return (

@@ -127,6 +127,20 @@ export const t = texts({
     "يُدفع أجر هذا العمل الإضافي دائمًا، فلا يمكن تحويله إلى إجازة. ارفض الطلب ليطلبه الشخص بأجر.",
     "该加班一律支付加班费，不能转为调休。请拒绝此申请，由员工重新申请加班费。",
   ],
+  needsAccount: [
+    "This time off is taken from flexitime, but the person has no flexitime account on these dates. Start one first.",
+    "Diese Abwesenheit geht vom Gleitzeitkonto ab, doch die Person hat an diesen Tagen keines. Legen Sie zuerst eines an.",
+    "Esta ausencia se descuenta de la bolsa de horas, pero la persona no tiene bolsa en esas fechas. Créala primero.",
+    "تُخصم هذه الإجازة من رصيد الساعات، لكن لا رصيد للشخص في هذه التواريخ. أنشئ له رصيدًا أولًا.",
+    "此类假期从弹性工时中扣除，但该员工在这些日期没有弹性工时账户。请先开立账户。",
+  ],
+  overturns: [
+    "Some of this time has already been decided otherwise. Look at the day, and approve again to overturn that.",
+    "Über einen Teil dieser Zeit wurde schon anders entschieden. Prüfen Sie den Tag, und genehmigen Sie erneut, um das zu ändern.",
+    "Parte de este tiempo ya se decidió de otro modo. Revisa el día y aprueba de nuevo para cambiar esa decisión.",
+    "صدر قرار مختلف بشأن جزء من هذا الوقت. راجع اليوم، ثم وافق مرة أخرى لنقض ذلك القرار.",
+    "其中部分时间已有不同的处理结果。请查看当天记录，再次批准即可推翻原决定。",
+  ],
   noLimit: ["No limit", "Unbegrenzt", "Sin límite", "بلا حد", "不限"],
   balances: ["Leave balances", "Abwesenheitskonto", "Saldos", "أرصدة الإجازات", "假期余额"],
   override: ["Set allowances", "Anspruch ändern", "Ajustar días", "تعديل الرصيد", "设置额度"],
@@ -137,5 +151,7 @@ export const t = texts({
 export const explain: Explain = ({ code, field }) => {
   if (code === "forbidden" && field === "id") return t("own");
   if (code === "conflict" && field === "overtime_bank") return t("alwaysPaid");
+  if (code === "conflict" && field === "flexitime_from") return t("needsAccount");
+  if (code === "conflict" && field === "version") return t("overturns");
   return code === "conflict" && field === "from" ? term("overlap") : undefined;
 };

@@ -7,8 +7,9 @@ import { useApp } from "../lib/context";
 import { describe, Message } from "../lib/form";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
-import type { Person } from "../people/data";
+import { doubtOf, type Person } from "../people/data";
 import { Select } from "../people/import_choices";
+import { doubtText } from "../people/import_doubt_texts";
 import { FormDialog } from "../people/parts";
 import { t as peopleWord } from "../people/texts";
 import { AppliesFrom, Check } from "./controls";
@@ -32,6 +33,7 @@ async function assign(people: Person[], schedule: string, from: string, rebuild:
     { kind: "assignments", rebuild },
     entries as unknown as Schemas["RosterEntry"][],
   );
+  if (refused.some((line) => doubtOf(line) === "schedule_begins")) throw new Message(doubtText("schedule_begins"));
   const reasons = refused.map((line) => (
     <p key={line.number}>
       <bdi>{people[line.number - 1]?.name}</bdi>: {describe(new Refusal(line as unknown as Schemas["Problem"]))}
