@@ -13,7 +13,7 @@ import (
 // payRules is the import of settings that apply from a day on, with the tiers and the bank of pay.
 func (s *Shop) payRules(day int, pay string) string {
 	zone := Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone
-	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"effective_from":"<%d>","zone":%q,"pay":{%s}}`, day, zone, pay)
+	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"effective_from":"<%d>","zone":%q,"pay":{%s}}`, day, zone, pay)
 }
 
 const (

@@ -18,7 +18,7 @@ func newBankShop(t *testing.T) *Shop {
 
 func (s *Shop) bankRule(rule string) string {
 	zone := Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone
-	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"zone":%q,"pay":{"overtime_tiers":[{"basis":"day","after_minutes":120,"multiplier":2}],`+
+	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"zone":%q,"pay":{"overtime_tiers":[{"basis":"day","after_minutes":120,"multiplier":2}],`+
 		`"overtime_bank":%s}}`, zone, rule)
 }
 

@@ -39,7 +39,7 @@ func TestNoHourIsPaidTwiceDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newShopBeforeTheRaise(t, "ben", "mia")
 	zone := Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone
-	rules := fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"effective_from":"<-70>","zone":%q,"calendar":"local","outside_shift":{"overtime_requests":true},`+
+	rules := fmt.Sprintf(`POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"effective_from":"<-70>","zone":%q,"calendar":"local","outside_shift":{"overtime_requests":true},`+
 		`"pay":{%s,%s},"workplace":{"sites":[{"site":"pays","name":"Pays","pay":{%[2]s}}]}}`,
 		zone, twiceAfterTwoHours, strings.ReplaceAll(banksHourForHour, `"ratio":1`, `"ratio":1,"on_request":true`))
 	s.given(rules)

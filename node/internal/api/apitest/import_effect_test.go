@@ -83,11 +83,11 @@ func TestAReplacementShowsWhatItDropsAndItsUndoRestoresThat(t *testing.T) {
 		flags, hours string
 		says         []string
 	}{
-		{"--replace --answer=loses_correction=keep --dry-run", "18 0", []string{
+		{"--replace --answer=loses_correction=keep --answer=moved_shift=keep --dry-run", "18 0", []string{
 			"16:00 out (corrected by a manager to 18:00)", "loses_correction: the answer keep applies to 1 row", "worked 10:00 to 8:30",
 			"are not in the file", "anna: " + s.DateIn(-3) + " 08:00 in, 16:00 out",
 		}},
-		{"--replace --answer=loses_correction=keep", "16.5 8", nil},
+		{"--replace --answer=loses_correction=keep --answer=moved_shift=keep", "16.5 8", nil},
 		{"--undo --dry-run", "16.5 8", []string{"worked 8:30 to 10:00"}},
 		{"--undo", "18 0", []string{"1 punches that the import had replaced count again", "3 taken back, 0 already void, 0 not recorded, 1 kept"}},
 	} {

@@ -73,7 +73,7 @@ func TestATypeOfLeaveIsUnpaidUnderAllItsNamesOrNone(t *testing.T) {
 		t.Helper()
 		day++
 		version := object{"effective_from": s.NextMarch(day), "zone": "Europe/Berlin", "time_off": object{"unpaid": kinds}}
-		got := Call[struct{ Refused []struct{ Detail string } }](s, s.Token, "POST /v1/roster/settings", []object{version}, 200)
+		got := Call[struct{ Refused []struct{ Detail string } }](s, s.Token, "POST /v1/roster/settings?answer=left_out=remove", []object{version}, 200)
 		if len(got.Refused) != min(1, len(refusal)) || !strings.Contains(fmt.Sprint(got), refusal) {
 			t.Errorf("making %q unpaid gives %+v, want the refusal %q", kinds, got, refusal)
 		}

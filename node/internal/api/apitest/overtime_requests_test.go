@@ -24,7 +24,7 @@ func newRequestShop(t *testing.T) (s *Shop, monday int) {
 
 func (s *Shop) requestRules(bank string) string {
 	zone := Call[struct{ Zone string }](s, s.Token, "GET /v1/company", nil, 200).Zone
-	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"zone":%q,"rates_by_calendar":true,"outside_shift":{"overtime_requests":true},`+
+	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"zone":%q,"rates_by_calendar":true,"outside_shift":{"overtime_requests":true},`+
 		`"pay":{"overtime_tiers":[{"basis":"week","after_minutes":2400,"multiplier":1.5}],"overtime_bank":{"months":6,%s}}}`, zone, bank)
 }
 

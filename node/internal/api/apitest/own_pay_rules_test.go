@@ -19,7 +19,7 @@ const (
 // workplace has the sites Hall, Annex and Loft. Its arguments are further members of the first two, and of the settings.
 func (s *Shop) workplace(from, hall, annex, more string) string {
 	_, offset := s.Now.Zone()
-	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1 {"effective_from":%q,"zone":"Etc/GMT%+d","calendar":"all"%s,"workplace":%s}`,
+	return fmt.Sprintf(`POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"effective_from":%q,"zone":"Etc/GMT%+d","calendar":"all"%s,"workplace":%s}`,
 		from, -offset/3600, more, threeSites(hall, annex))
 }
 

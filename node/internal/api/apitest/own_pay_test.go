@@ -11,7 +11,7 @@ const ownPay = "403 self_approval"
 
 // schedule is a pattern with a shift from 01:00 on every day.
 func schedule(name, end, more string) string {
-	return fmt.Sprintf(`POST /v1/roster/schedules?rebuild=1 {"schedule":%q,"effective_from":"<-70>","cycle_start":"<-70>",
+	return fmt.Sprintf(`POST /v1/roster/schedules?rebuild=1&answer=left_out=remove {"schedule":%q,"effective_from":"<-70>","cycle_start":"<-70>",
 		"cycle":[{"start":"01:00","end":%q}]%s}`, name, end, more)
 }
 

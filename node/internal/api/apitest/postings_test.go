@@ -119,7 +119,7 @@ func TestSitesAreKeptOnceTheyMayHaveHours(t *testing.T) {
 	first := Stored[attendance.Settings](s, "settings")[0]
 	first.Workplace.Sites[0].Pay = nil
 	s.AwaitFollowers()
-	if got := Call[struct{ Impact struct{ Days int } }](s, s.Token, "POST /v1/roster/settings?rebuild=1&impact=1", first, 200); got.Impact.Days == 0 {
+	if got := Call[struct{ Impact struct{ Days int } }](s, s.Token, "POST /v1/roster/settings?impact=1&answer=left_out=remove", first, 200); got.Impact.Days == 0 {
 		t.Error("taking away the site's overtime alters no day")
 	}
 

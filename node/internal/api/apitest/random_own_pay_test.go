@@ -39,7 +39,7 @@ var payMoves = []payMove{
 	{"assignments", `POST /v1/shifts/pattern?rebuild=1 {"employees":["<who>"],"schedule":"«early|long|»","from":"<date>"}`},
 	{"assignments", "assignments employee,schedule,from «mia|ben|nobody»,«early|long»,<date>"},
 	{"schedules", strings.Replace(schedule("«early|long»", "«01:30|04:00»", `«|,"calendar":"hers"»,`+anyRules), "<-70>", "«<-70>|<date>»", 1)},
-	{"settings", `POST /v1/roster/settings?rebuild=1 {"effective_from":"«<-70>|<date>»","zone":"<zone>","calendar":"«all|all|hers»"` +
+	{"settings", `POST /v1/roster/settings?rebuild=1&answer=left_out=remove {"effective_from":"«<-70>|<date>»","zone":"<zone>","calendar":"«all|all|hers»"` +
 		`«|||,"standard_day_minutes":600|,"open_on_holidays":true|` + tripleSitePay + `»,"self_approval":<self>,"workplace":` + threeSites(anySite, anySite) + `}`},
 	{"settings", `PUT /v1/company {"workplace":` + threeSites(anySite, anySite) + `}`},
 	{"settings", `PUT /v1/company {«"week_start":"thursday"|"self_approval":true»}`},

@@ -298,7 +298,7 @@ func TestABadgeThatChangesHandsIsNoTamperingAndHidesNone(t *testing.T) {
 	s.Post("/v1/corrections", object{"id": IDAt(time.Now()), "employee": "cem", "op": "retime", "target": in, "at": s.At(8, 0).AddDate(0, 0, -5), "reason": "queue"})
 	s.sql(`UPDATE punches SET received_at = received_at - interval '1 hour' WHERE company_id = $1`)
 	s.sealWeek()
-	s.given("badges badge,employee,from 77,ben,<-30> 88,ben,<-29>")
+	s.given("badges badge,employee,from 77,ben,<-30> 88,ben,<-29> --answer=badge_overlap=keep")
 	s.sql(`DELETE FROM badges WHERE company_id = $1 AND badge = '99'`) // as an import that removes the line
 	s.Run("attendance", "rebuild", s.Company, "--from="+s.DateIn(-9), s.database())
 	const moved = `: punch .* counts for another id now`
@@ -354,7 +354,7 @@ func TestOnlyAnOldStatementIsSaidToHaveExpired(t *testing.T) {
 func TestRemovingABadgeLineIsANote(t *testing.T) {
 	t.Parallel()
 	s := newShop(t, "ana", "ben", "cem")
-	s.given("badges badge,employee,from 88,ana,<-30> 88,ben,<-20> 99,cem,<-30>")
+	s.given("badges badge,employee,from 88,ana,<-30> 88,ben,<-20> 99,cem,<-30> --answer=badge_overlap=keep")
 	s.WorkedHours("88", 7, 8)
 	s.WorkedHours("99", 7, 8)
 	s.sql(`UPDATE punches SET received_at = received_at - interval '1 hour' WHERE company_id = $1`)
