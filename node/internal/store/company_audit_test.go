@@ -131,7 +131,7 @@ func TestChangesAreAudited(t *testing.T) {
 		want := []string{
 			"olga (operator) company created",
 			"anna (employee) correction " + subject, "boss (manager) decision " + subject,
-			"boss (manager) period p1 closed",
+			"boss (manager) override incomplete_period accept_incomplete", "boss (manager) period p1 closed",
 		}
 		if got := s.auditLog("eu-west", company); !slices.Equal(got, want) {
 			t.Errorf("the audit log is %q, want %q", got, want)

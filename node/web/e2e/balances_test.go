@@ -83,10 +83,13 @@ func TestOpeningBalanceAndPayoutInALeaveYearFromApril(t *testing.T) {
 	m.hit("Save")
 	m.sees("-5 -2")
 
+	// Time off in lieu needs an account, but that can be removed while the request waits.
+	s.Post("/v1/roster/employees", object{"employee": "anna", "flexitime_from": s.DateIn(0)})
 	for days, kind := range []string{"leave", "lieu"} {
 		request := object{"id": apitest.IDAt(s.Now), "employee": "anna", "kind": kind, "from": s.DateIn(days), "to": s.DateIn(days)}
 		s.PostAs(s.TokenOf("employee", "anna"), "/v1/leave-requests", request)
 	}
+	s.Post("/v1/roster/employees?answer=empty_cell=remove", object{"employee": "anna", "flexitime_from": ""})
 	m = s.open("/board/requests", s.token)
 	m.sees("Exceeds the allowance")
 	m.sees("No flexitime account · 1:00 pending Exceeds the flexitime balance")
