@@ -99,11 +99,20 @@ func (r *run) requestOvertime(p *person) {
 		}
 		p.requests = append(p.requests, made)
 		id := apitest.IDAt(time.Now())
-		r.call(token, "POST /v1/corrections", object{
+		note := object{
 			"id": id, "employee": p.id, "op": "note", "reason": "a rush order", "source": made.source(), "from": p.local(made.from), "until": p.local(made.to),
-		}, nil)
+		}
+		if token == r.manager {
+			note["work_date"] = p.dateAt(made.from)
+			note["version"] = r.versionOf(p.id, p.dateAt(made.from).String())
+		}
+		var stored struct {
+			WorkDate string `json:"work_date"`
+		}
+		r.call(token, "POST /v1/corrections", note, &stored)
 		if token != r.manager && made.state != "requested" {
-			r.call(r.manager, "POST /v1/corrections/"+id+"/decision", object{"decision": made.state, "reason": "as agreed"}, nil)
+			version := r.versionOf(p.id, stored.WorkDate)
+			r.call(r.manager, "POST /v1/corrections/"+id+"/decision", object{"decision": made.state, "reason": "as agreed", "version": version}, nil)
 		}
 	}
 }

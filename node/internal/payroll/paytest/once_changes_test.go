@@ -83,6 +83,7 @@ func (b *books) command(kind roster.Kind, file []byte) {
 	must(b.t, err)
 	var result rosterfile.Result
 	if kind == roster.Settings {
+		in.Answers = []string{"left_out=remove"}
 		result, err = in.JSON(ctx, kind, file)
 	} else {
 		result, err = in.File(ctx, kind, bytes.NewReader(file), rosterfile.FileOptions{})
@@ -230,7 +231,7 @@ func (b *books) note(w *worker, d date, source string, hours int) {
 	b.tell("%s for %d hours of %s on %s", source, hours, w.id, d)
 	b.call(b.manager, "POST /v1/corrections", object{
 		"id": apitest.IDAt(time.Now()), "employee": w.id, "op": "note", "source": source, "reason": "a rush order",
-		"work_date": d, "from": afterHours(d, 0), "until": afterHours(d, hours),
+		"work_date": d, "from": afterHours(d, 0), "until": afterHours(d, hours), "version": b.versionOf(w.id, d.String()),
 	}, nil)
 }
 

@@ -197,7 +197,16 @@ func (r *run) decideOutsideTime(p *person) {
 		r.call(r.manager, "POST /v1/corrections", object{
 			"id": apitest.IDAt(time.Now()), "employee": p.id, "op": "note", "reason": "as agreed", "work_date": made.workDate,
 			"source": map[bool]string{true: "approved-time", false: "declined-time"}[made.approved],
-			"from":   p.local(around.from), "until": p.local(around.to),
+			"from":   p.local(around.from), "until": p.local(around.to), "version": r.versionOf(p.id, made.workDate.String()),
 		}, nil)
 	}
+}
+
+// versionOf returns the version of a day, which a decision needs in order to overturn an earlier one.
+func (r *run) versionOf(employee, workDate string) string {
+	var day struct {
+		Version string `json:"version"`
+	}
+	r.call(r.manager, "GET /v1/employees/"+employee+"/days/"+workDate+"/explanation", nil, &day)
+	return day.Version
 }

@@ -101,8 +101,8 @@ func (r *run) comparePreview(p proposal) {
 		}
 		r.send(r.manager, batch)
 	} else {
-		r.call(r.manager, "POST /v1/"+p.route+"?rebuild=1&impact=1", p.body, &previewed)
-		r.call(r.manager, "POST /v1/"+p.route+"?rebuild=1", p.body, nil)
+		r.call(r.manager, "POST /v1/"+p.route+asGenerated+"&impact=1", p.body, &previewed)
+		r.call(r.manager, "POST /v1/"+p.route+asGenerated, p.body, nil)
 	}
 	after := r.exportWithWaiting(from, to)
 

@@ -215,6 +215,10 @@ func (r *run) encode(value any) []byte {
 	return text
 }
 
+// asGenerated answers the doubts about what an entry replaces, because the model replaces it too.
+const asGenerated = "?rebuild=1&answer=left_out=remove&answer=empty_cell=remove&answer=rehire=keep&answer=badge_overlap=keep" +
+	"&answer=schedule_begins=keep&answer=replaces_leave=keep&answer=opening=keep"
+
 // store imports entries into a table of the roster.
 func (r *run) store(table string, entries ...any) {
 	r.t.Helper()
@@ -223,7 +227,7 @@ func (r *run) store(table string, entries ...any) {
 		return
 	}
 	var got struct{ Refused []object }
-	if r.call(r.manager, "POST /v1/roster/"+table+"?rebuild=1", entries, &got); len(got.Refused) > 0 {
+	if r.call(r.manager, "POST /v1/roster/"+table+asGenerated, entries, &got); len(got.Refused) > 0 {
 		r.t.Fatalf("%s %s: refused %v", table, r.encode(entries), got.Refused)
 	}
 }
