@@ -176,8 +176,10 @@ func (w *wireCompanyChange) settingsEdit() (edit func(*attendance.Settings), err
 
 func (a *API) putCompany(c *call) (reply, error) {
 	var w wireCompanyChange
-	if err := c.parameters().err; err != nil {
-		return reply{}, err
+	p := c.parameters("rebuild")
+	how := roster.Change{Rebuild: p.flag("rebuild")}
+	if p.err != nil {
+		return reply{}, p.err
 	}
 	if err := decodeObject(c.buf.Bytes(), &w); err != nil {
 		return reply{}, err
@@ -195,7 +197,7 @@ func (a *API) putCompany(c *call) (reply, error) {
 	}
 
 	what := change.Company{Profile: w.ProfilePatch, Rules: w.Choices, Settings: edit, Workplace: workplace, SitePresets: presets, From: w.From}
-	if _, err := a.apply(c, roster.Change{}, what); err != nil {
+	if _, err := a.apply(c, how, what); err != nil {
 		return reply{}, err
 	}
 	body, _, err := a.describeCompany(c, board.Look{Fresh: true})

@@ -421,6 +421,10 @@ paths:
         For managers of the company and operators.
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - name: rebuild
+          in: query
+          description: 1 allows a `from` before today, and recalculates the days since then.
+          schema: {type: integer, enum: [1]}
       requestBody:
         required: true
         content:
@@ -1447,6 +1451,7 @@ paths:
         for her own leave in a company without `self_approval`. A request spans at most 366 days and starts within two
         years of today. Approved whole or half days of `sick` replace approved leave. Any other overlap with an absence is
         a conflict. So is a pending request that overlaps another, or exceeds a person's limit of 50.
+        Time off in lieu on a date without a flexitime account is a conflict in the field `flexitime_from`.
         A request may exceed the allowance. Sickness leaves out the time that unpaid leave covers.
       parameters:
         - {name: replace_unpaid, in: query, description: Lets a manager's entry of sickness replace unpaid leave too., schema: {type: boolean}}
@@ -1535,6 +1540,7 @@ paths:
       description: Kinds that are not listed follow the company's allowances.
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - {name: rebuild, in: query, description: "Allows other `days` or another `year_starts` to change leave years that are over.", schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -1564,6 +1570,7 @@ paths:
       summary: Replace the company's allowances
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - {name: rebuild, in: query, description: "Allows other `days` or another `year_starts` to change leave years that are over.", schema: {type: boolean}}
       requestBody:
         required: true
         content:
@@ -3018,6 +3025,9 @@ paths:
           request over 1 KiB at a time from a company.
         - Rules (settings, schedules, assignments) change days before today only with `rebuild`. Facts always do: the
           days are derived again. Another `zone` of an employee changes all old days, so it needs `rebuild` too.
+        - An entry is held back as a doubt if it would remove a stored rule by leaving it out (`left_out`), or a balance, a date of
+          employment, a site or a zone by an empty value (`empty_cell`). `null` removes a rule without a question, and so does
+          a request with `If-Match`. Settings that do not mention `workplace` or `rates_by_calendar` keep the stored value.
         - An entry that would take a colleague's id, badge or e-mail address is refused. So is one that would change the
           caller's own pay, in a company with an owner and without `self_approval`; if all would, the status is 403.
         - From level 2 of degradation on, and while the company moves, the answer is 503 with `Retry-After`.
@@ -4989,7 +4999,7 @@ components:
       additionalProperties: false
       description: |
         On which kinds of day overtime becomes time off. On a kind without a rule it is paid. Once a company has a bank, one version
-        of its settings must keep it; to stop banking, leave out the kinds of day.
+        of its settings must keep it; to stop banking, set the kinds of day to null.
       required: [months]
       properties:
         months: {type: integer, minimum: 1, maximum: 36, description: How long banked hours can be taken. What is left then is paid.}
@@ -5255,7 +5265,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         zone: {type: string}
         week_start: {$ref: "#/components/schemas/Weekday"}
-        from: {type: string, format: date, description: The first date of the changes to the settings. A past date recalculates the days since then.}
+        from: {type: string, format: date, description: The first date of the changes to the settings. A past date needs `rebuild=1`.}
         preset:
           type: string
           description: Replaces breaks, the deduction of lunches, overtime and limits by those of a preset. `keep` confirms the present rules.
@@ -5568,6 +5578,7 @@ components:
           type: string
           description: >-
             The `version` of the day's explanation. If the day has another one by now, the correction is a conflict in this field.
+            So is a decision about time outside the shift that would overturn someone else's, and names no version.
     Corrections:
       type: object
       required: [corrections, more]
@@ -5582,6 +5593,10 @@ components:
       properties:
         decision: {type: string, enum: [accepted, refused]}
         reason: {type: string, maxLength: 500, description: Required for a refusal.}
+        version:
+          type: string
+          description: >-
+            The `version` of the day's explanation. It is needed to accept a request for time that has been decided otherwise.
     History:
       type: object
       required: [employee, date, changes]
@@ -6025,8 +6040,7 @@ components:
         warning:
           type: string
           description: |
-            Only in the response to a change. `no_flexitime_account` is for time off in lieu that is deducted from nothing, and
-            `stays_unpaid` for sickness of which some time was left out, because unpaid leave covers it.
+            Only in the response to a change. `stays_unpaid` is for sickness of which some time was left out, because unpaid leave covers it.
         made_at: {type: string, format: date-time}
         changed_at: {type: string, format: date-time}
         may: {$ref: "#/components/schemas/Deeds"}
@@ -6178,7 +6192,7 @@ components:
       description: The flexitime or the banked overtime from which a kind of leave is taken. It is the present state, whichever year is read.
       required: [account, booked_seconds, pending_seconds]
       properties:
-        account: {type: boolean, description: "Without a flexitime account, such time off is paid and deducted from nothing."}
+        account: {type: boolean, description: "Without a flexitime account, such time off is refused."}
         balance_seconds: {type: integer, description: "Includes entries with later dates. Missing if there is no account, or days of it were deleted."}
         booked_seconds: {type: integer, description: Approved time off that is not deducted yet.}
         available_seconds: {type: integer, description: The balance less what is booked.}

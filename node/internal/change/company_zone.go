@@ -31,7 +31,7 @@ func (z CompanyZone) decide(d *decision) error {
 		return nil
 	}
 	if !company.HasSettings && company.Worked {
-		if !d.Rebuild {
+		if !d.lifts(oldDays) {
 			return punch.Errorf(punch.Conflict, "another zone would change all old days: use --rebuild to recalculate them, "+
 				"or first import settings with the new zone from a date on")
 		}

@@ -39,10 +39,7 @@ func (f SchedulesFile) decide(d *decision) error { return f.put(d, f.Texts) }
 // ratesByCalendar returns the value of that setting for a version with a text. The stored format omits false, which is also what
 // companies of earlier releases have, so a text that is silent keeps the value in effect. A company's first settings have it on.
 func (d *decision) ratesByCalendar(s *attendance.Settings, text jsontext.Value) bool {
-	var stated struct {
-		Value *bool `json:"rates_by_calendar"`
-	}
-	if text == nil || json.Unmarshal(text, &stated) != nil || stated.Value != nil {
+	if text == nil || statesRates(text) {
 		return s.RatesByCalendar
 	}
 	if len(d.next.Settings) == 0 {
@@ -50,6 +47,12 @@ func (d *decision) ratesByCalendar(s *attendance.Settings, text jsontext.Value) 
 	}
 	company := board.Company{Settings: inOrder(d.next.Settings, cmp.Compare)}
 	return company.On(s.EffectiveFrom).RatesByCalendar
+}
+
+// statesRates reports whether the text of a version has a value for rates_by_calendar.
+func statesRates(text jsontext.Value) bool {
+	members, _ := treeOf(text).(object)
+	return members["rates_by_calendar"] != nil
 }
 
 // doubtOmissions adds a doubt to the outcome of a version that loses members of the stored one because its text does not mention them.

@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -12,7 +13,11 @@ import (
 // left the setting off, because no rate depended on it then.
 func (d *decision) followRates(c Change) {
 	switch c := c.(type) {
-	case Settings, Schedules, Rules:
+	case Settings, Schedules, SchedulesFile, Rules:
+	case SettingsFile:
+		if slices.ContainsFunc(slices.Collect(maps.Values(c.Texts)), statesRates) {
+			return
+		}
 	case Company:
 		if c.Rules.RatesByCalendar != nil {
 			return

@@ -41,7 +41,7 @@ var OfficeLife = []routes.Step{
 	// Other overtime rules for the date of those hours would have to wait while a node of the previous release runs.
 	{Caller: "owner", Request: "POST /v1/roster/settings?rebuild=1", Body: `{"effective_from":"{1}","zone":"UTC",
 		"workplace":{"sites":[{"site":"soho","name":"Soho"}]},
-		"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":2}]}}`},
+		"pay":{"overtime_tiers":[{"basis":"day","after_minutes":480,"multiplier":2}],"overtime_bank":null}}`},
 	{Caller: "owner", Request: "PUT /v1/periods/expiry", Body: `{"from":"{-20}","to":"{-10}","closed":false}`},
 
 	{Caller: "owner", Request: "PUT /v1/company/closing-request", Body: `{"asked":true}`},

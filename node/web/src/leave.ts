@@ -105,6 +105,7 @@ async function readLeave(): Promise<void> {
 
 function refusal({ code, field: name }: Schemas["Problem"]): string {
   if (code === "conflict" && name === "from") return term("overlap");
+  if (code === "conflict" && name === "flexitime_from") return term("noAccount");
   return code === "invalid" && (name === "from" || name === "to") ? say("dates") : t("request_other");
 }
 

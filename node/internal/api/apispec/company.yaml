@@ -26,6 +26,10 @@ paths:
         For managers of the company and operators.
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - name: rebuild
+          in: query
+          description: 1 allows a `from` before today, and recalculates the days since then.
+          schema: {type: integer, enum: [1]}
       requestBody:
         required: true
         content:
@@ -345,7 +349,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         zone: {type: string}
         week_start: {$ref: "#/components/schemas/Weekday"}
-        from: {type: string, format: date, description: The first date of the changes to the settings. A past date recalculates the days since then.}
+        from: {type: string, format: date, description: The first date of the changes to the settings. A past date needs `rebuild=1`.}
         preset:
           type: string
           description: Replaces breaks, the deduction of lunches, overtime and limits by those of a preset. `keep` confirms the present rules.

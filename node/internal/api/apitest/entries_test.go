@@ -138,7 +138,8 @@ func (s *Shop) importByCommand(kind string, file []byte, flags []string) outcome
 		args[0], args[1] = "schedule", "assign"
 	}
 	for _, flag := range flags {
-		args = append(args, "--"+strings.ReplaceAll(flag, "_", "-"))
+		name, _, _ := strings.Cut(flag, "=")
+		args = append(args, "--"+strings.ReplaceAll(name, "_", "-")+flag[len(name):])
 	}
 	out, err := s.Command(args...).CombinedOutput()
 	var refusals []string

@@ -175,9 +175,10 @@ func TestAnswersOnTheChecklistApplyToItsRun(t *testing.T) {
 	s.wantView(weekOf("ann", monday), "27.00 0.00 0.00")
 	s.wantView(shown("/v1/pay-runs/checklist?date="+from, "legal_limits.count"), "3")
 
-	s.setCompany(object{"country": "US-CA", "from": from})
+	Call[object](s, s.Token, "PUT /v1/company", object{"country": "US-CA", "from": from}, 409)
+	Call[object](s, s.Token, "PUT /v1/company?rebuild=1", object{"country": "US-CA", "from": from}, 200)
 	s.wantView(weekOf("ann", monday), "24.00 3.00 0.00")
-	s.setCompany(object{"deduct_lunch": true, "approve_overtime": false, "from": from})
+	Call[object](s, s.Token, "PUT /v1/company?rebuild=1", object{"deduct_lunch": true, "approve_overtime": false, "from": from}, 200)
 	s.wantView(weekOf("ann", monday), "24.00 0.00 0.00")
 	s.wantView(questionsOn(monday), "none")
 

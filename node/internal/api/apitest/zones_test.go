@@ -68,7 +68,7 @@ func TestDatesSurviveAChangeOfZone(t *testing.T) {
 			{"", "2020-02-29T23:00:00Z 2020-03-31T23:00:00Z"},
 		} {
 			move := change{fmt.Sprintf(`PUT /v1/employees/ben {"zone":%q}`, step[0]), "employees employee,name,zone ben,BEN," + step[0]}
-			s.wantVerdict(s.try(s.Token, e, move), "ok")
+			s.wantVerdict(s.try(s.Token, e, move, "answer=empty_cell=remove"), "ok")
 			s.wantView(shown("/v1/employees/ben?fresh=1", "employment"), "[map[first_day:2020-03-01 last_day:2020-03-31] map[first_day:2021-03-01]]")
 			s.wantView(shown("/v1/roster/badges?fresh=1", "entries.0.from", "entries.0.to", "entries.1.to"), step[1]+" 2020-03-05T12:00:00Z")
 		}

@@ -52,7 +52,7 @@ function Answers({ open, from, onClose }: Props & { onClose(): void }): VNode {
   const [preset, setPreset] = useState("");
   const aboutRules = (["rules", "state_rules"] as const).find((question) => open.includes(question));
   const save = async (value: (name: string) => string): Promise<void> => {
-    await call("put", "/v1/company", {}, { from, country: state || undefined, preset: preset || undefined, ...enteredAnswers(value) });
+    await call("put", "/v1/company", { rebuild: true }, { from, country: state || undefined, preset: preset || undefined, ...enteredAnswers(value) });
     onClose();
     refresh();
   };
