@@ -68,8 +68,7 @@ func (db *DB) BeginTakeout(ctx context.Context, by access.Actor, company string)
 	return head, nil
 }
 
-// TakeoutPage implements takeout.Store. A move that begins meanwhile ends the export, because each page would have to sort the
-// rows of both regions.
+// TakeoutPage implements takeout.Store.
 func (db *DB) TakeoutPage(ctx context.Context, head *takeout.Head, table string, after takeout.Cursor) (rows []jsontext.Value, next takeout.Cursor, err error) {
 	all := slices.Concat(companyTables, globalTables)
 	i := slices.IndexFunc(all, func(t companyTable) bool { return t.name == table })
@@ -93,7 +92,7 @@ func (db *DB) TakeoutPage(ctx context.Context, head *takeout.Head, table string,
 			text, _ := values[0].(string)
 			return withDocument(text, secretMembers[table])
 		}, q)
-		return v.refuseIfMoving(time.Minute)
+		return nil
 	})
 	if len(rows) < takeoutRows(table) {
 		next = nil

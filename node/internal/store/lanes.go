@@ -22,6 +22,7 @@ import (
 //	withCompanyLock  changes one company's rows, while its other changes and its folds wait
 //	transaction      changes anything else, such as a GLOBAL table or the rows of many companies
 //	readCompany      reads one company in one snapshot, and checks its home (readCurrent first looks the home up)
+//	                 InSnapshot gives many such reads the same snapshot
 //	readHere         reads one company without a transaction, for the feed and for exports
 //	poll             searches many companies for work without waiting for any of them, and may miss the last seconds
 //	query            reads anything else

@@ -41,8 +41,11 @@ func homeView(tx pgx.Tx, home region.Name, company string) *companyView {
 //
 // Without look.Fresh the read trades freshness for latency and for less load on the servers that write punches:
 // CockroachDB responds from the nearest follower with rows that are a few seconds old, and PostgreSQL from the local
-// standby if there is one.
+// standby if there is one. Within InSnapshot, look has no effect.
 func (db *DB) readCompany(ctx context.Context, home, company string, look board.Look, do func(context.Context, *companyView) error) (age time.Duration, err error) {
+	if held, found := ctx.Value(heldSnapshotKey{}).(*heldSnapshot); found && held.company == company {
+		return 0, db.readHeld(ctx, held, do)
+	}
 	lag, err := db.readNearby(fairshare.For(ctx, company), home, look, func(ctx context.Context, pool *pool) error {
 		age, err = db.readCompanyOnce(ctx, pool, home, company, look, do)
 		if errors.Is(err, errNoFence) && !look.Fresh && db.Engine == CockroachDB {

@@ -10,6 +10,7 @@ import (
 	"encoding/json/v2"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/punchclock/punchclock/node/internal/access"
@@ -29,6 +30,8 @@ var readme string
 type Store interface {
 	// BeginTakeout records the export in the audit log. It refuses a company that is moving.
 	BeginTakeout(ctx context.Context, by access.Actor, company string) (Head, error)
+	// InSnapshot calls do with a context in which the methods below all see the same moment.
+	InSnapshot(ctx context.Context, home, company string, do func(context.Context) error) error
 	// TakeoutPage returns the rows of a table that follow a cursor, which is nil for the first page. The returned cursor is
 	// nil after the last page.
 	TakeoutPage(ctx context.Context, head *Head, table string, after Cursor) ([]jsontext.Value, Cursor, error)
@@ -99,12 +102,15 @@ func (e *Export) Write(ctx context.Context, out io.Writer) (*Manifest, error) {
 	if err := add("README.txt", writeReadme); err != nil {
 		return nil, err
 	}
-	for _, table := range e.manifest.Tables {
-		if err := add("tables/"+table+".jsonl", func(w io.Writer) error { return e.writeTable(ctx, w, table) }); err != nil {
-			return nil, err
+	err := e.store.InSnapshot(ctx, e.manifest.Home, e.manifest.Company, func(ctx context.Context) error {
+		for _, table := range e.manifest.Tables {
+			if err := add("tables/"+table+".jsonl", func(w io.Writer) error { return e.writeTable(ctx, w, table) }); err != nil {
+				return err
+			}
 		}
-	}
-	if err := e.addSeals(ctx, add); err != nil {
+		return e.addSeals(ctx, add)
+	})
+	if err != nil {
 		return nil, err
 	}
 	if err := add("manifest.json", e.writeManifest); err != nil {
@@ -147,6 +153,19 @@ func (e *Export) writeTable(ctx context.Context, w io.Writer, table string) erro
 	}
 }
 
+// fileNames has the names of a folder in lower case, because Windows and macOS would unpack "Week" over "week".
+type fileNames map[string]bool
+
+// next returns the name, followed by a number if the folder has it already.
+func (f fileNames) next(name string) string {
+	free := name
+	for n := 2; f[strings.ToLower(free)]; n++ {
+		free = fmt.Sprintf("%s~%d", name, n)
+	}
+	f[strings.ToLower(free)] = true
+	return free
+}
+
 // addSeals adds the file that `punchclock verify` reads for each period that has entries in the company's tree.
 func (e *Export) addSeals(ctx context.Context, add func(string, func(io.Writer) error) error) error {
 	head := &e.manifest.Head
@@ -155,6 +174,7 @@ func (e *Export) addSeals(ctx context.Context, add func(string, func(io.Writer) 
 		return err
 	}
 	read := func(q sealing.Query) (sealing.Page, error) { return e.store.SealedItems(ctx, head.Home, q) }
+	names := make(fileNames)
 	for i := range periods {
 		period := &periods[i]
 		q := sealing.Query{Company: head.Company, Period: period.Name}
@@ -167,7 +187,7 @@ func (e *Export) addSeals(ctx context.Context, add func(string, func(io.Writer) 
 		}
 		first.Head.Checkpoint = e.keys.Countersign(head.Company, first.Head)
 		write := func(w io.Writer) error { return sealing.WriteFile(w, e.header, q, first, read, func(*seal.Item) {}) }
-		if err := add("seals/"+period.Name+".json", write); err != nil {
+		if err := add("seals/"+names.next(period.Name)+".json", write); err != nil {
 			return err
 		}
 		e.manifest.Seals[period.Name] = period.State(e.keys)
