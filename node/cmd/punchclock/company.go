@@ -23,7 +23,7 @@ type companyCommand struct {
 	List       listCommand             `cmd:"" help:"List companies."`
 	Show       showCommand             `cmd:"" help:"Show one company."`
 	Move       moveCommand             `cmd:"" help:"Move a company and its punches to another home region. It can punch meanwhile, though punches may be delayed briefly. After an interruption, run the same command again."`
-	SetZone    setZoneCommand          `cmd:"" name:"set-zone" help:"Correct a company's time zone. Punches that are stored afterwards get the new zone, and stored punches keep theirs. If the company has saved attendance rules, its days keep the zone that those rules name. Otherwise all days get the new zone, and changing past days needs --rebuild. Run it as punchclock_migrator."`
+	SetZone    setZoneCommand          `cmd:"" name:"set-zone" help:"Correct a company's time zone. Punches that are stored afterwards get the new zone, and stored punches keep theirs. If the company has saved settings, first change their zone with 'company settings', or this command refuses. Otherwise all days get the new zone, and changing past days needs --rebuild. Run it as punchclock_migrator."`
 	Suspend    suspendCommand          `cmd:"" help:"Make all nodes refuse a company's punches with 503, so that its devices keep them. Reads go on. Run it as punchclock_migrator."`
 	Resume     resumeCommand           `cmd:"" help:"End the suspension of a company. Its devices send their punches at their next retry, mostly within 20 minutes."`
 	Limit      limitCommand            `cmd:"" help:"Limit the punches a second that each node takes from a company's devices. Punches above the limit are refused with 429, and devices keep them."`

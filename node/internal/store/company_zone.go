@@ -15,8 +15,7 @@ import (
 )
 
 // SetZone corrects the time zone of a company and returns the changed company. Stored punches keep their zone and offset.
-// Days take their zone from the company's settings. If it has no settings, all days get the new zone, which requires
-// rebuild. Nothing changes if the company already has this zone.
+// change.CompanyZone says what becomes of the days. Nothing changes if the company already has this zone.
 //
 // SetZone raises the epoch, both in the company's row and in the fence. A node whose directory still has the old zone
 // therefore cannot store a punch: the fence answers NotHome, and the node reads the company again. SetZone refuses a
@@ -33,7 +32,7 @@ func (db *DB) SetZone(ctx context.Context, by access.Actor, company, name string
 		if err != nil {
 			return err
 		}
-		if c, err = oneCompany(ctx, tx, company); err != nil || c.TimeZone == name {
+		if c, err = oneCompany(ctx, tx, company); err != nil {
 			return err
 		}
 		if m.Carrying() {
@@ -49,7 +48,7 @@ func (db *DB) SetZone(ctx context.Context, by access.Actor, company, name string
 			return err
 		}
 		plan, err := change.Decide(request, facts, change.CompanyZone(name))
-		if err != nil {
+		if err != nil || c.TimeZone == name {
 			return err
 		}
 		if err := db.writePlan(ctx, v, request.By, plan); err != nil {
@@ -75,12 +74,12 @@ func loadZoneFacts(ctx context.Context, v *companyView, zone string) (*change.Fa
 	facts := change.NewFacts()
 	facts.Now = time.Now().UTC()
 	facts.Company.Zone = zone
-	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM settings AS s
-		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND NOT `+isRecord+`)`, v.home, v.company).Scan(&facts.Company.HasSettings)
-	if err != nil {
-		return nil, err
-	}
-	err = v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM punches
+	v.readSettings(v.queue(settingsSQL), func(stored *storedSettings) {
+		for _, version := range stored.versions {
+			facts.Settings[version.EffectiveFrom] = version
+		}
+	})
+	err := v.tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM punches
 		WHERE crdb_region = $1::text::crdb_internal_region AND company_id = $2 AND day < $3)`,
 		v.home, v.company, dateOf(facts.Now).String()).Scan(&facts.Company.Worked)
 	return facts, err

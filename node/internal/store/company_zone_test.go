@@ -1,6 +1,7 @@
 package store
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -109,8 +110,14 @@ func TestAZoneReachesOldDaysOnlyWithARebuild(t *testing.T) {
 		if _, err := r.db.SaveSettings(s.ctx, r.change, []attendance.Settings{attendance.DefaultSettings("UTC")}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.SetZone(s.ctx, anOperator, company, "Asia/Tokyo", false); err != nil {
-			t.Errorf("days have the zone of the settings, so none changes: %v", err)
+		for _, name := range []string{"Asia/Tokyo", "Asia/Seoul"} { // the company's row has the second already
+			_, err := s.SetZone(s.ctx, anOperator, company, name, false)
+			if punch.CodeOf(err) != punch.Conflict || !strings.Contains(err.Error(), "punchclock company settings") {
+				t.Errorf("%s beside settings in UTC: %v, want a conflict that names the right command", name, err)
+			}
+		}
+		if set, err := s.SetZone(s.ctx, anOperator, company, "UTC", false); err != nil || set.TimeZone != "UTC" {
+			t.Errorf("the zone of the settings: %+v, %v", set, err)
 		}
 	})
 }
