@@ -83,7 +83,8 @@ services:
     stop_grace_period: 45s
     restart: unless-stopped
 
-  # Also runs an operator's commands. It does not wait for setup, because a restore needs an empty database.
+  # Also deletes expired records, and runs an operator's commands.
+  # It does not wait for setup, because a restore needs an empty database.
   backup:
     <<: [*punchclock, *backups]
     command: [backup, serve]

@@ -117,7 +117,7 @@ func TestManualRestoresEveryAcknowledgedPunch(t *testing.T) {
 	second.wantPunches(4)
 
 	// Backups go on, also to the second disk, without being set up again.
-	second.as("admin", "systemctl is-active punchclock-backup.timer\nsudo systemctl start punchclock-backup")
+	second.as("admin", "systemctl is-active punchclock-backup.timer\nsystemctl is-active punchclock-retention.timer\nsudo systemctl start punchclock-retention\nsudo systemctl start punchclock-backup")
 	find(t, `(: 4 punches, restored and compared)`, second.as("admin", "sudo journalctl -u punchclock-backup"))
 	if copies := second.as("root", "ls /mnt/nas/punchclock/*.dump"); strings.Count(copies, "\n") != 2 {
 		t.Errorf("the second disk has these backups, want one of each machine:\n%s", copies)

@@ -25,6 +25,8 @@ contents:
   - {dst: /usr/lib/punchclock/backup-postgres, src: scripts/release/files/backup-postgres, file_info: {mode: 0755}}
   - {dst: /usr/lib/systemd/system/punchclock-backup.service, src: scripts/release/files/punchclock-backup.service, file_info: {mode: 0644}}
   - {dst: /usr/lib/systemd/system/punchclock-backup.timer, src: scripts/release/files/punchclock-backup.timer, file_info: {mode: 0644}}
+  - {dst: /usr/lib/systemd/system/punchclock-retention.service, src: scripts/release/files/punchclock-retention.service, file_info: {mode: 0644}}
+  - {dst: /usr/lib/systemd/system/punchclock-retention.timer, src: scripts/release/files/punchclock-retention.timer, file_info: {mode: 0644}}
   - {dst: "/usr/lib/systemd/system/punchclock-failed@.service", src: "scripts/release/files/punchclock-failed@.service", file_info: {mode: 0644}}
   - {dst: /usr/share/doc/punchclock/one-machine.yaml, src: scripts/release/files/one-machine.yaml, file_info: {mode: 0644}}
   - {dst: /usr/share/punchclock/collector.yaml, src: tracing/monitoring/collector/collector.yaml, file_info: {mode: 0644}}

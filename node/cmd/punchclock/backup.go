@@ -19,7 +19,7 @@ import (
 type backupCommand struct {
 	Schedule backupScheduleCommand `cmd:"" help:"Schedule CockroachDB's backups: an incremental one every ten minutes, and a full one every day. Safe to repeat."`
 	Now      backupNowCommand      `cmd:"" help:"Make a backup at once, as before an upgrade. On PostgreSQL it includes the settings and keys, and is verified with a test restore."`
-	Serve    backupServeCommand    `cmd:"" help:"Make PostgreSQL's backups four times a day until you stop it, on a machine without the package's timer."`
+	Serve    backupServeCommand    `cmd:"" help:"Make PostgreSQL's backups four times a day, and run 'retention apply' once a day, until you stop it. This is for a machine without the package's timers."`
 	List     backupListCommand     `cmd:"" help:"List the backups of this cluster or of another one, with the earliest and latest moment to which each can restore the database. A backup of PostgreSQL has one moment."`
 	Restore  backupRestoreCommand  `cmd:"" help:"Restore the database from a backup, for example into a new and empty cluster. On PostgreSQL, the command also restores the settings files that the backup holds, and migrates the schema to this release. After an interruption, run the same command again."`
 	Verify   backupVerifyCommand   `cmd:"" help:"Restore the newest backup beside the live database, compare the number of punches of each company and day, and remove the restored copy. Exit status 1: some numbers differ."`

@@ -133,7 +133,10 @@ func (c *backupNowCommand) runForScript(ctx context.Context, out io.Writer) erro
 }
 
 // backupServeCommand is `punchclock backup serve`.
-type backupServeCommand struct{ dumping }
+type backupServeCommand struct {
+	dumping
+	retained string // the date on which retention was last applied
+}
 
 // Run implements the command. It ends with ctx.
 func (c *backupServeCommand) Run(ctx context.Context, out io.Writer, app *commands) error {
@@ -153,8 +156,24 @@ func (c *backupServeCommand) Run(ctx context.Context, out io.Writer, app *comman
 		if err := c.backUpPostgres(ctx, out, string(app.Settings)); err != nil {
 			fmt.Fprintln(os.Stderr, "the backup has failed:", err)
 		}
+		c.applyRetention(ctx, out, time.Now().In(location))
 	})
 	return nil
+}
+
+// applyRetention does the work of punchclock-retention.timer, once on each date on which it succeeds.
+func (c *backupServeCommand) applyRetention(ctx context.Context, out io.Writer, now time.Time) {
+	today := now.Format(time.DateOnly)
+	if c.retained == today {
+		return
+	}
+	var apply retentionApply
+	apply.database = c.database
+	if err := apply.Run(ctx, out); err != nil {
+		fmt.Fprintln(os.Stderr, "`punchclock retention apply` has failed:", err)
+		return
+	}
+	c.retained = today
 }
 
 // dumpsFolder returns from, or else the folder into which this user's backups go.

@@ -109,7 +109,7 @@ func counted(rows store.Rows) string {
 // retentionCommand is `punchclock retention`.
 type retentionCommand struct {
 	Set   retentionSet   `cmd:"" help:"Set for how many months a company keeps its attendance. Without this setting, a company keeps everything. Run it as punchclock_migrator."`
-	Apply retentionApply `cmd:"" help:"Remove the records that have expired, and finish interrupted erasures. Schedule it daily, for example with cron. After an interruption, run it again. Run it as punchclock_migrator."`
+	Apply retentionApply `cmd:"" help:"Remove the records that have expired, and finish interrupted erasures. The package, Compose, the Helm chart and Terraform run it daily. After an interruption, run it again. Run it as punchclock_migrator."`
 }
 
 // retentionSet is `punchclock retention set`.
@@ -131,7 +131,15 @@ func (c *retentionSet) Run(ctx context.Context, out io.Writer) error {
 		if err := db.SetRetention(ctx, c.actor(), c.Company, months); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(out, "company %s keeps its attendance %s\n", c.Company, keeps(months))
+		fmt.Fprintf(out, "company %s keeps its attendance %s\n", c.Company, keeps(months))
+		if months == 0 {
+			return nil
+		}
+		r, err := db.ApplyRetention(ctx, c.actor(), c.Company, attendance.DateOf(time.Now().UTC()), true)
+		if err != nil {
+			return fmt.Errorf("the retention is set, but counting what has expired has failed: %w", err)
+		}
+		_, err = fmt.Fprintf(out, "the next daily run of `punchclock retention apply` removes what lies before %s: %s\n", r.KeptFrom, counted(r.Removed))
 		return err
 	})
 }
@@ -148,6 +156,24 @@ type retentionApply struct {
 	privacy
 	Company string `arg:"" optional:"" help:"Company's id. The default is every company."`
 	DryRun  bool   `help:"Only print what would be removed."`
+
+	ConfirmDate bool `help:"Confirm that this machine's date is right. A company whose last run was more than 90 days ago needs this, because a clock that has jumped ahead would delete records too early."`
+}
+
+// longestRetentionPause is how long after a company's last run its next one trusts the clock. It lets a seasonal business switch its machine off.
+const longestRetentionPause = 90 * 24 * time.Hour
+
+// checkClock refuses to go on after a long pause, because deleting by a wrong date cannot be undone.
+func (c *retentionApply) checkClock(ctx context.Context, db *store.DB, company string, now time.Time) error {
+	if c.DryRun || c.ConfirmDate {
+		return nil
+	}
+	last, err := db.LastRetention(ctx, company)
+	if err != nil || last.IsZero() || now.Sub(last) <= longestRetentionPause {
+		return err
+	}
+	return fmt.Errorf("nothing was removed, because the last run was on %s and this machine's date is %s; if that date is right, add --confirm-date",
+		last.Format(time.DateOnly), now.Format(time.DateOnly))
 }
 
 // Run implements the command.
@@ -161,7 +187,12 @@ func (c *retentionApply) Run(ctx context.Context, out io.Writer) error {
 			errs = append(errs, err) // an unreachable region does not stop the others
 		}
 		for _, company := range companies {
-			r, err := db.ApplyRetention(ctx, c.actor(), company, attendance.DateOf(time.Now().UTC()), c.DryRun)
+			now := time.Now().UTC()
+			if err := c.checkClock(ctx, db, company, now); err != nil {
+				errs = append(errs, fmt.Errorf("company %s: %w", company, err))
+				continue
+			}
+			r, err := db.ApplyRetention(ctx, c.actor(), company, attendance.DateOf(now), c.DryRun)
 			if err != nil { // for example, the company is moving; the other companies still get their turn
 				errs = append(errs, fmt.Errorf("company %s: %w; run the command again", company, err))
 				continue
@@ -175,6 +206,10 @@ func (c *retentionApply) Run(ctx context.Context, out io.Writer) error {
 				left = "; dates from " + r.KeptFrom.String() + " on are left"
 			}
 			fmt.Fprintf(out, "company %s keeps its attendance %s: %s %s%s\n", company, keeps(r.Months), verb, counted(r.Removed), left)
+			if run := r.Skipped; run.To != 0 {
+				errs = append(errs, fmt.Errorf("company %s: the dates from %s to %s have hours but were never closed, so they and all later ones are kept; "+
+					"have payroll close that run", company, run.From, run.To))
+			}
 		}
 		return errors.Join(errs...)
 	})

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json/v2"
 	"errors"
@@ -13,7 +14,10 @@ import (
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/day/board"
+	"github.com/punchclock/punchclock/node/internal/day/payperiod"
 	"github.com/punchclock/punchclock/node/internal/fold"
+	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/punch"
 )
 
@@ -57,11 +61,36 @@ func (db *DB) Erasing(ctx context.Context) (companies []string, err error) {
 	return slices.Compact(companies), err // a moving company may be in two regions
 }
 
+// LastRetention returns when a company's retention was last applied. It returns the zero time if the company has no retention, or if
+// that has not been applied since it was set.
+func (db *DB) LastRetention(ctx context.Context, company string) (time.Time, error) {
+	var r Retained
+	var home string
+	err := db.readCurrent(ctx, company, func(ctx context.Context, v *companyView) error {
+		home = v.home
+		return r.begin(ctx, v, dateOf(time.Now()), true)
+	})
+	if err != nil || r.Months == 0 {
+		return time.Time{}, err
+	}
+	q := &history.Query{Company: company, Kinds: []string{string(fold.ChangeRetention)}, Before: history.Position{At: attendance.MaxDate.Time()}, Limit: 1}
+	page, _, err := db.History(ctx, home, q, board.Look{Fresh: true})
+	if err != nil || len(page.Entries) == 0 || page.Entries[0].Subject != expiredSubject {
+		return time.Time{}, err
+	}
+	return page.Entries[0].At, nil
+}
+
+// expiredSubject is the subject of the audit entry with which each run of a retention ends.
+const expiredSubject = "(expired)"
+
 // Retained is what a retention has done to a company, or would do.
 type Retained struct {
 	Months   int             // 0 for ever
 	KeptFrom attendance.Date // the first date that is left, if Months is not 0
 	Removed  Rows
+	// Skipped, unless it is zero, has the dates of a pay run that was never closed, and at which the retention has stopped.
+	Skipped payperiod.Period
 }
 
 // ApplyRetention removes what has expired at a company, and erased punches that a device has sent again. It finishes
@@ -137,11 +166,38 @@ func (r *Retained) begin(ctx context.Context, v *companyView, today attendance.D
 		return err
 	}
 	r.KeptFrom = max(dateOf(before), fold.KeptFrom(today, r.Months, periods))
+	if err := r.spareSkippedRun(ctx, v, dateOf(before), periods); err != nil {
+		return err
+	}
 	if dry || r.KeptFrom == dateOf(before) {
 		return nil
 	}
 	_, err = v.exec(ctx, `UPDATE erasures AS t SET kept_from = $4 WHERE HERE(t) AND t.employee_id = ''`, r.KeptFrom.Time())
 	return err
+}
+
+// spareSkippedRun lowers KeptFrom to the first gap between two periods in which somebody has punched or had time off. A company that
+// closes its runs may not have paid one that it has skipped. kept is the first date that earlier runs have left.
+func (r *Retained) spareSkippedRun(ctx context.Context, v *companyView, kept attendance.Date, periods []payperiod.Period) error {
+	r.Skipped = payperiod.Period{}
+	periods = slices.SortedFunc(slices.Values(periods), func(a, b payperiod.Period) int { return cmp.Compare(a.From, b.From) })
+	for i := 1; i < len(periods); i++ {
+		gap := payperiod.Period{From: max(kept, periods[i-1].To+1), To: periods[i].From - 1}
+		if gap.From > gap.To || gap.From >= r.KeptFrom {
+			continue
+		}
+		found, err := v.collect(ctx, pgx.RowTo[string], `SELECT d.employee_id FROM days AS d WHERE HERE(d) AND d.work_date BETWEEN $4 AND $5
+			AND (d.punches > 0 OR d.status NOT IN ('off', 'absent', 'not_employed')) LIMIT 1`, gap.From.Time(), gap.To.Time())
+		if err != nil {
+			return err
+		}
+		if len(found) > 0 {
+			r.KeptFrom = gap.From
+			r.Skipped = gap
+			return nil
+		}
+	}
+	return nil
 }
 
 // leaversSQL finds employees who have left and who are paid nothing on any date that is kept. A back-dated departure turns
@@ -230,7 +286,7 @@ func (db *DB) expireLeavers(ctx context.Context, by access.Actor, company string
 		return err
 	}
 	return db.withCompanyLock(ctx, backgroundLane, company, func(ctx context.Context, v *companyView, _ sheetLock) error {
-		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeRetention), subject: "(expired)", document: string(document)})
+		return writeAudit(ctx, by, v.tx, v.home, v.company, audited{action: string(fold.ChangeRetention), subject: expiredSubject, document: string(document)})
 	})
 }
 

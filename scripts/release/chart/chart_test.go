@@ -97,7 +97,8 @@ func TestObjectsAreThoseOfKubernetes(t *testing.T) {
 	objects := render(t, everything())
 	for _, key := range []string{
 		"ConfigMap punchclock", "Deployment punchclock", "PodDisruptionBudget punchclock", "Service punchclock", "Service punchclock-nodes",
-		"Job punchclock-migrate", "ServiceMonitor punchclock", "PrometheusRule punchclock-alerts", "PrometheusRule punchclock-recording",
+		"Job punchclock-migrate", "CronJob punchclock-retention",
+		"ServiceMonitor punchclock", "PrometheusRule punchclock-alerts", "PrometheusRule punchclock-recording",
 	} {
 		if _, found := objects[key]; !found {
 			t.Errorf("there is no %s", key)

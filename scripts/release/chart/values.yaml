@@ -36,7 +36,8 @@ secrets:
   database: punchclock-database
   # tls.crt and tls.key of the public API. Without it nodes speak plain HTTP, for an ingress in front of them.
   public: ""
-  # url for the role punchclock_migrator. With it, `punchclock migrate` runs before each installation and upgrade.
+  # url for the role punchclock_migrator. With it, `punchclock migrate` runs before each installation and upgrade, and
+  # `punchclock retention apply` every night.
   migrator: ""
   # password for the SMTP server. Add mail-password-file: /secrets/mail/password to the settings.
   mail: ""

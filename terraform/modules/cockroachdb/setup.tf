@@ -30,6 +30,9 @@ locals {
     restore        = local.restore, places = local.places
     verify_service = templatefile("${path.module}/files/verify.service", { collector = "collector.${var.name}.${var.internal_zone.name}" })
     verify_timer   = file("${path.module}/files/verify.timer")
+
+    retention_service = file("${path.module}/files/retention.service")
+    retention_timer   = file("${path.module}/files/retention.timer")
   })
 }
 

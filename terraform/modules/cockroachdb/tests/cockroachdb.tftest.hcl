@@ -131,7 +131,8 @@ run "the_primary_region_sets_the_cluster_up" {
   }
   assert {
     condition = alltrue([for part in [
-      "punchclock backup verify\n", "PUNCHCLOCK_DATABASE_URL=$PUNCHCLOCK_DATABASE_URL", "http://collector.us-east-1.internal.clock.example.com:4318", "OnCalendar=Sun 02:00", "enable --now punchclock-verify.timer",
+      "punchclock backup verify\n", "PUNCHCLOCK_DATABASE_URL=$PUNCHCLOCK_DATABASE_URL", "http://collector.us-east-1.internal.clock.example.com:4318", "OnCalendar=Sun 02:00", "enable --now punchclock-verify.timer punchclock-retention.timer",
+      "punchclock retention apply\n", "postgres://punchclock_migrator@$host/clock?",
     ] : strcontains(output.setup, part)])
     error_message = "the backups are checked every week, and the region's collector hears of it: ${output.setup}"
   }
