@@ -2,6 +2,7 @@ package change
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/punchclock/punchclock/node/attendance"
@@ -26,7 +27,11 @@ type RateEdit struct {
 	Employee string `json:"employee"`
 	wages.Rate
 	Remove bool `json:"remove,omitzero"`
-	// Undated is for a file that names no date. Its rate has always applied if it is the first, and must otherwise be the latest.
+	// ConfirmAmount stores a rate although it is unusual.
+	ConfirmAmount bool `json:"confirm_amount,omitzero"`
+	// ConfirmClosed removes or replaces a rate although a closed run's cost uses it.
+	ConfirmClosed bool `json:"confirm_closed,omitzero"`
+	// Undated is for a file that names no date. Its rate has always applied if it is the first, and is otherwise asked about.
 	Undated bool `json:"-"`
 	// Until is the last date of a rate in a file, or zero.
 	Until attendance.Date `json:"-"`
@@ -46,7 +51,7 @@ func (r Rates) needs() (Needs, error) {
 }
 
 func (list ImportedRates) needs() (Needs, error) {
-	n := Needs{Profile: true, WageOptions: true}
+	n := Needs{Profile: true, WageOptions: true, Periods: true}
 	for i := range list {
 		if !punch.ValidEmployee(list[i].Employee) {
 			return n, punch.InvalidField("employee", punch.EmployeeRule)
@@ -59,8 +64,17 @@ func (list ImportedRates) needs() (Needs, error) {
 
 func (r Rates) decide(d *decision) error {
 	for i := range r.Edits {
-		if err := d.editRate(r.Edits[i]).Err; err != nil {
-			return err
+		e := &r.Edits[i]
+		o := d.editRate(*e)
+		if o.Err != nil {
+			return o.Err
+		}
+		confirmed := map[table.Code]bool{table.UnusualRate: e.ConfirmAmount, table.ClosedRate: e.ConfirmClosed}
+		for _, doubt := range o.Findings {
+			if name := rateConfirmations[doubt.Code]; !confirmed[doubt.Code] {
+				return refuse(punch.Conflict, fmt.Sprintf("changes[%d].%s", i, name), "the change for %s %s; if that is meant, send it with %s",
+					e.Employee, doubt.Message, name)
+			}
 		}
 	}
 	return nil
@@ -89,6 +103,9 @@ func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outc
 	if slices.Equal(jobs, []string{e.Job}) && !hasRate(e.Job) && !listed[[2]string{e.Employee, ""}] {
 		e.Job = ""
 	}
+	if e.Undated && hasRate(e.Job) {
+		return d.importUndatedRate(e, listed)
+	}
 	o := d.editRate(e)
 	if o.Err != nil {
 		return o
@@ -100,10 +117,11 @@ func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outc
 			continue
 		}
 		o.Remark(table.JobRate, "would not apply to the job %s, which has the rate %s", job, other.Hourly)
-		if d.Answers.Answer(o.Findings[0]) == "job" {
+		if d.Answers.Answer(o.Findings[len(o.Findings)-1]) == "job" {
 			edits = append(edits, RateEdit{Employee: e.Employee, Job: job, From: e.From, Hourly: e.Hourly})
 			ofJob := d.editRate(edits[len(edits)-1])
 			o.Err = cmp.Or(o.Err, ofJob.Err)
+			o.Findings = append(o.Findings, ofJob.Findings...)
 		}
 	}
 	for _, begun := range edits {
@@ -117,17 +135,38 @@ func (d *decision) importRate(e RateEdit, listed map[[2]string]bool) roster.Outc
 	return o
 }
 
+// importUndatedRate stores a row without a date for someone who has a rate already. Another amount may be a rise or a correction.
+func (d *decision) importUndatedRate(e RateEdit, listed map[[2]string]bool) roster.Outcome {
+	if err := d.checkRate(&e); err != nil {
+		return roster.Outcome{Err: err}
+	}
+	latest := d.next.Wages[e.Employee].On(cmp.Or(e.Until, attendance.MaxDate), e.Job)
+	if latest.PaysLike(&e.Rate) {
+		return roster.Outcome{}
+	}
+	if e.Until != 0 {
+		return roster.Outcome{Err: punch.InvalidField("from", "is needed beside a last date, because %s has another rate already", e.Employee)}
+	}
+
+	doubt := table.Found(table.RateBegins, "differs from the stored rate, but has no date; add a column from, or give --date (date in the API)")
+	e.Undated = false
+	e.From = d.today
+	if d.Answers.Answer(doubt) == "correct" {
+		e.From = latest.From
+	}
+	o := d.importRate(e, listed)
+	if o.Err == nil && o.State != roster.Unchanged {
+		o.Findings = append(o.Findings, doubt)
+	}
+	return o
+}
+
+// editRate applies an edit. The findings of its outcome are the doubts that the caller must have confirmed.
 func (d *decision) editRate(e RateEdit) roster.Outcome {
 	if err := d.checkRate(&e); err != nil {
 		return roster.Outcome{Err: err}
 	}
 	rates := d.next.Wages[e.Employee]
-	if e.Undated && slices.ContainsFunc(rates, func(r wages.Rate) bool { return r.Job == e.Job }) {
-		if latest := rates.On(cmp.Or(e.Until, attendance.MaxDate), e.Job); latest.PaysLike(&e.Rate) {
-			return roster.Outcome{}
-		}
-		return roster.Outcome{Err: refuse(punch.Conflict, "from", "is needed, because %s has another rate already; give the date on which the new one begins", e.Employee)}
-	}
 	old := rates.At(&e.Rate)
 	switch {
 	case e.Remove && old == nil, !e.Remove && old != nil && old.PaysLike(&e.Rate):
@@ -145,10 +184,40 @@ func (d *decision) editRate(e RateEdit) roster.Outcome {
 	if _, stored := d.next.WageOptions[wages.Document]; !stored {
 		d.next.WageOptions[wages.Document] = d.stored.wageOptions()
 	}
+	o := roster.Outcome{State: roster.Changed}
 	if old == nil {
-		return roster.Outcome{State: roster.Created}
+		o.State = roster.Created
 	}
-	return roster.Outcome{State: roster.Changed}
+	if !e.Remove && d.isUnusual(&e.Rate, e.Employee) {
+		o.Remark(table.UnusualRate, "has an amount that is far from the person's other rates, or from usual wages in the company's currency")
+	}
+	if d.pricesClosedRun(&e.Rate, e.Employee) {
+		o.Remark(table.ClosedRate, "removes or replaces a rate that the cost of a closed run uses")
+	}
+	return o
+}
+
+// rateConfirmations names the member of a RateEdit that confirms each doubt.
+var rateConfirmations = map[table.Code]string{table.UnusualRate: "confirm_amount", table.ClosedRate: "confirm_closed"}
+
+// isUnusual compares a rate with the stored ones, so that the edits of one change cannot vouch for each other.
+func (d *decision) isUnusual(r *wages.Rate, employee string) bool {
+	return d.stored.Wages[employee].Unusual(r, new(d.stored.wageOptions()))
+}
+
+// pricesClosedRun reports whether a rate with the date and the job of r is stored, and applies to a date of a closed period.
+func (d *decision) pricesClosedRun(r *wages.Rate, employee string) bool {
+	stored := d.stored.Wages[employee]
+	if stored.At(r) == nil {
+		return false
+	}
+	last := stored.LastDate(r)
+	for _, p := range d.stored.Periods {
+		if p.Closed && p.From <= last && r.From <= p.To {
+			return true
+		}
+	}
+	return false
 }
 
 func (d *decision) checkRate(e *RateEdit) error {
@@ -197,10 +266,19 @@ func (w WageOptions) decide(d *decision) error {
 func (d *decision) wagesChanged(employee string, old, next *wages.Rates) {
 	none := new(wages.Rates)
 	var changes []wages.Logged[wages.Rate]
+	document := object{}
 	for _, c := range cmp.Or(next, none).ChangesSince(*cmp.Or(old, none)) {
 		changes = append(changes, wages.Logged[wages.Rate]{Old: c.Old, New: c.New})
+		// A change with a doubt gets this far only if it was confirmed, in a form or by an import's answer.
+		if c.New != nil && d.isUnusual(c.New, employee) {
+			document[rateConfirmations[table.UnusualRate]] = true
+		}
+		if c.Old != nil && d.pricesClosedRun(c.Old, employee) {
+			document[rateConfirmations[table.ClosedRate]] = true
+		}
 	}
-	d.plan.WageLog = append(d.plan.WageLog, Summary{"employee_document", employee + " " + history.WagesKind, object{"changes": changes}})
+	document["changes"] = changes
+	d.plan.WageLog = append(d.plan.WageLog, Summary{"employee_document", employee + " " + history.WagesKind, document})
 }
 
 func (d *decision) wageOptionsChanged(_ string, old, next *wages.Options) {

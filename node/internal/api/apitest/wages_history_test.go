@@ -34,7 +34,7 @@ func TestNobodyCrowdsAChangeOfARateOut(t *testing.T) {
 	const rounds = 51
 	for range rounds {
 		s.given(
-			`POST /v1/wages {"changes":[{"employee":"ben","from":"<900>","hourly":1}]}`,
+			`POST /v1/wages {"changes":[{"employee":"ben","from":"<900>","hourly":50}]}`,
 			`POST /v1/wages {"changes":[{"employee":"ben","from":"<900>","remove":true}]}`,
 		)
 	}
@@ -51,7 +51,7 @@ func TestTheHistoryShowsWagesOnlyToThoseWhoMaySeeThem(t *testing.T) {
 	t.Parallel()
 	s := newFarShop(t) // It has no owner, so its managers read the whole history.
 	payroll, manager, operator := s.TokenOf("payroll", "pat"), s.TokenOf("manager", "mia"), s.TokenOf("operator", "root")
-	s.wantFormVerdict(payroll, `POST /v1/wages {"changes":[{"employee":"ben","hourly":"7531.86"}]}`, "ok")
+	s.wantFormVerdict(payroll, `POST /v1/wages {"changes":[{"employee":"ben","hourly":"7531.86","confirm_amount":true}]}`, "ok")
 	s.wantFormVerdict(payroll, `POST /v1/wages {"changes":[{"employee":"ben","hourly":"8642.97"}]}`, "ok")
 	s.wantFormVerdict(payroll, `PUT /v1/wages/options {"supplements":{"standby_hours":{"hourly":"9753.18"}}}`, "ok")
 	read := func(token, query string) string {

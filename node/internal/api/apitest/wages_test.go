@@ -73,7 +73,7 @@ func TestWhoSetsRatesAndSeesCosts(t *testing.T) {
 	manager, lead, payroll := s.promote("mia"), s.TeamManager("tom", "bar"), s.TokenOf("payroll", "pat")
 	key := s.newKey(s.Token, "manage_wages")
 	rate := func(members string) string {
-		return `POST /v1/wages {"changes":[{"employee":"max","hourly":1},{` + members + `}]}`
+		return `POST /v1/wages {"changes":[{"employee":"max","hourly":15},{` + members + `}]}`
 	}
 	const allow, own = `PUT /v1/wages/options {"managers_see_costs":true}`, `"employee":"olga","hourly":99`
 	for _, c := range [][3]string{
@@ -162,8 +162,8 @@ func TestRatesLeaveWithTheCompanyAndAreErasedWithAPerson(t *testing.T) {
 	t.Parallel()
 	s := newWageShop(t)
 	s.Grant(s.Token, "max", "payroll", "", 200)
-	s.wantFormVerdict(s.SessionOf(s.Invitation(s.Token, "max")), `POST /v1/wages {"changes":[{"employee":"mia","hourly":"7531.86"}]}`, "ok")
-	s.given(`POST /v1/wages {"changes":[{"employee":"max","hourly":"8642.97"}]}`)
+	s.wantFormVerdict(s.SessionOf(s.Invitation(s.Token, "max")), `POST /v1/wages {"changes":[{"employee":"mia","hourly":"7531.86","confirm_amount":true}]}`, "ok")
+	s.given(`POST /v1/wages {"changes":[{"employee":"max","hourly":"8642.97","confirm_amount":true}]}`)
 	exported := func() string { return string(s.unpacked(s.send(s.Token, "GET /v1/company/export", nil, nil).body)) }
 	if all := exported(); strings.Count(all, "8642.97") < 2 {
 		t.Error("the company's export lacks Max's rate, or its history")
