@@ -59,7 +59,7 @@ func TestAPreviewOfRulesShowsRatesRoundingAndTheWeeksAhead(t *testing.T) {
 		"from next year": {func(s *attendance.Schedule) {
 			s.EffectiveFrom = today + 300
 			s.Cycle[0].End = 960
-		}, "total from today on (2 people): planned 912:00 to 798:00"},
+		}, "changed days from today on (2 people): planned 912:00 to 798:00"},
 	} {
 		next := pattern(c.edit)
 		var draft Draft

@@ -152,7 +152,7 @@ func TestAPreviewListsTheLargestChangeFirstAndClosedRunsApart(t *testing.T) {
 		Refold: map[string]fold.Span{"2": {From: today + 3, To: today + 3}},
 	})
 	const want = `effect:
-  total until yesterday (2 people): worked 0:00 to 7:00, left_early on 2 days
+  changed days until yesterday (2 people): worked 0:00 to 7:00, left_early on 2 days
   2, on 2024-10-07: planned 8:00 to 0:00, shifts 1 to 0
     removes or replaces the shift 09:00-17:00 on 2024-10-07
   Anna Berg (1), on 2024-10-03: worked 0:00 to 5:00, left_early on 1 day

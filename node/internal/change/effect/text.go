@@ -80,13 +80,13 @@ func (im *Impact) String() string {
 	}
 	if len(im.Changes) > 0 {
 		lines = append(lines, "effect:")
-		total("total until yesterday", im.Total)
-		total("total from today on", im.TotalAhead)
+		total("changed days until yesterday", im.Total)
+		total("changed days from today on", im.TotalAhead)
 		lines = append(lines, peopleLines(im.Changes, im.Total, im.TotalAhead)...)
 	}
 	if len(im.ClosedChanges) > 0 {
 		lines = append(lines, "effect on closed runs, which a later run pays as adjustments:")
-		total("total", im.ClosedTotal)
+		total("changed days", im.ClosedTotal)
 		lines = append(lines, peopleLines(im.ClosedChanges, im.ClosedTotal)...)
 	}
 	if lines == nil {

@@ -34,9 +34,10 @@ export function columnLines(difference?: Difference): string[] {
   return Object.entries(difference?.columns ?? {})
     .filter(([column]) => rankOf(column) >= 0)
     .sort(([a], [b]) => rankOf(a) - rankOf(b) || a.localeCompare(b))
-    .map(([column, { before, after }]) =>
-      t("change", { what: columnName(column), before: duration(before * 3600), after: duration(after * 3600) }),
-    );
+    .map(([column, { before, after }]) => {
+      const change = t("change", { what: columnName(column), before: duration(before * 3600), after: duration(after * 3600) });
+      return `${change} (${after < before ? "−" : "+"}${duration(Math.round(Math.abs(after - before) * 3600))})`;
+    });
 }
 
 /** Marks that share a name are added up. */

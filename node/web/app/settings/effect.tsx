@@ -120,10 +120,12 @@ function Changes({ title, list = [], total, ahead }: { title: string; list?: Cha
 
 export function PeopleChanged({ impact }: { impact: Impact }): VNode {
   const { exact, continues, checked_from: from, checked_to: to } = impact;
+  const showsHours = [impact.total, impact.total_ahead, impact.closed_total].some((total) => columnLines(total).length > 0);
   const compared = (!exact || continues) && from && to && t("compared", { dates: dateRange(from, to) });
   return (
     <>
       <CostEffect cost={impact.cost} />
+      {showsHours && <p class="soft">{t("onlyChanged")}</p>}
       <Changes title={t("open")} list={impact.changes} total={impact.total} ahead={impact.total_ahead} />
       <Changes title={t("closed")} list={impact.closed_changes} total={impact.closed_total} />
       {(compared || continues) && (
