@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/punchclock/punchclock/node/lab/longtest"
 )
 
@@ -25,10 +27,21 @@ func TestAShopEntersFiveRatesAndSeesWhatItsWeekCosts(t *testing.T) {
 	for i, rate := range []string{"14,50", "15", "16", "13", "700"} {
 		p.enter("Rate of "+staff[i], rate)
 	}
+	p.do(chromedp.EmulateViewport(360, 760))
+	p.await(`innerWidth === 360 && [...document.querySelectorAll(".rates button")].every((e) => e.getBoundingClientRect().right <= innerWidth)`)
+	p.do(chromedp.EmulateViewport(1280, 800))
+	p.enter("Search", "Emma")
+	p.sees("Typed, but not saved yet")
+	p.hit("Save rates")
+	p.sees("Emma Lind: €700.00 an hour")
+	p.sound()
+	p.hit("Cancel")
 	p.enter("What the rate of Emma Lind", "week")
 	p.sound()
 	p.hit("Save rates")
 	p.sees("€700.00 a week")
+	p.enter("Search", "")
+	p.sees("€14.50 an hour")
 
 	p.open(s.URL() + "/board/rota?week=" + s.DateIn(monday))
 	for i, name := range staff {
@@ -59,7 +72,8 @@ func TestAShopEntersFiveRatesAndSeesWhatItsWeekCosts(t *testing.T) {
 	p.hit("Save")
 	p.await(noOpenDialog)
 	p.hit("Import")
-	p.dropFile("Name;Stundenlohn;gültig ab\nBen Okafor;17,50 €;" + s.DateIn(monday) + "\n")
+	p.dropFile("Name;Stundenlohn\nBen Okafor;17,50 €\n")
+	p.answer("From when does the new one apply?", "From today")
 	p.sees("Planned cost from today on: +€10.00")
 	p.sound()
 
@@ -71,4 +85,25 @@ func TestAShopEntersFiveRatesAndSeesWhatItsWeekCosts(t *testing.T) {
 	report := api[struct{ Total struct{ Actual string } }](s, s.TokenOf("payroll", "pat"), "GET /v1/costs?from="+run.From+"&to="+run.To, nil, 200)
 	p.open(s.URL() + "/board/payrun/" + run.From)
 	p.await(`document.body.innerText.replaceAll(",", "").includes("Estimated gross wages: €` + report.Total.Actual + `")`)
+	p.click(".export-options summary")
+	p.enter("People to export", "except")
+	p.hit("bar")
+	p.sees("Estimated gross wages: €0.00")
+	p.hit("Open the report")
+	p.sees("Everyone except bar")
+	p.sees("Planned €0.00")
+	p.sound()
+	p.hit("Show everyone")
+	p.sees("bar €")
+
+	closing := object{"from": s.DateIn(-11), "to": s.DateIn(-5), "closed": true, "accept_incomplete": true}
+	api[object](s, s.token, "PUT /v1/periods/week", closing, 200)
+	p.hit("Wage rates")
+	p.hit("Details of Carla Ruiz")
+	p.hit("Remove")
+	p.hit("Yes, remove it")
+	p.sees("This changes the cost of a closed pay run")
+	p.sound()
+	p.hit("Change that cost")
+	p.await(`!document.body.innerText.includes("€16.00 an hour")`)
 }

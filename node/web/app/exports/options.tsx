@@ -45,7 +45,7 @@ export function useOptions(): Options {
 }
 
 /** Says whom the files include, once the clerk has begun to choose. */
-export function GroupBadge({ mode, teams, sites, group }: Options): VNode | null {
+export function GroupBadge({ mode, teams, sites, group }: Pick<Options, "mode" | "teams" | "sites" | "group">): VNode | null {
   const { workplace } = useApp().company;
   if (mode === "everyone") return null;
   const names = [...teams, ...sites.map((id) => siteName(workplace, id))].join(" · ");

@@ -1,11 +1,20 @@
 import type { VNode } from "preact";
 import { t } from "./texts";
 
+interface AmountProps {
+  name: string;
+  required?: boolean;
+  defaultValue?: string;
+  value?: string;
+  onInput?(event: { currentTarget: HTMLInputElement }): void;
+  "aria-label"?: string;
+}
+
 /**
  * A field for money, which takes a decimal point or comma. It is no field for numbers, because Chromium drops the mark that its own
  * language does not use, and turns 16,50 into 1650. Exactly three decimals are refused, because the mark could separate thousands.
  */
-export function AmountInput(props: { name: string; required?: boolean; defaultValue?: string; "aria-label"?: string }): VNode {
+export function AmountInput(props: AmountProps): VNode {
   const stored = props.defaultValue?.replace(/\.\d{3}$/, "$&0");
   return (
     <input

@@ -1,12 +1,13 @@
 // The report of actual against planned cost.
 
 import type { VNode } from "preact";
+import { GroupBadge } from "../exports/options";
 import { download, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action } from "../lib/form";
 import { date } from "../lib/format";
 import { placeWord, SiteFilter, useSite } from "../lib/places";
-import { Link, useRoute } from "../lib/router";
+import { Link, setQuery, useRoute } from "../lib/router";
 import { title } from "../lib/titles";
 import { Card, Page } from "../lib/ui";
 import { word } from "../lib/words";
@@ -23,17 +24,39 @@ type Part = Schemas["CostPart"];
 
 const sides = ["planned", "actual"] as const;
 
+/** Returns the people of a pay run from which the report was opened, unless that run had everyone. */
+function groupIn(query: URLSearchParams): { teams: string[]; sites: string[]; except: boolean } | undefined {
+  const group = new URLSearchParams(query.get("group") ?? "");
+  const teams = group.getAll("teams");
+  const sites = group.getAll("sites");
+  return teams.length + sites.length > 0 ? { teams, sites, except: group.has("except") } : undefined;
+}
+
 export function Costs(): VNode {
   const { may } = useApp();
   const { from, to } = useRange();
-  const team = useRoute().query.get("team") ?? "";
-  const query = { from, to, team, site: useSite(), fresh: true };
+  const asked = useRoute().query;
+  const team = asked.get("team") ?? "";
+  const site = useSite();
+  const group = groupIn(asked);
+  const query = { from, to, ...(group ?? { team, site }), fresh: true };
   const load = useGet("/v1/costs", query);
   const actions = (
     <>
       <Range from={from} to={to} />
-      <TeamFilter team={team} />
-      <SiteFilter />
+      {group ? (
+        <>
+          <GroupBadge mode={group.except ? "except" : "only"} teams={group.teams} sites={group.sites} group={group} />
+          <button type="button" onClick={() => setQuery({ group: "" })}>
+            {t("everyone")}
+          </button>
+        </>
+      ) : (
+        <>
+          <TeamFilter team={team} />
+          <SiteFilter />
+        </>
+      )}
       {may.wages && (
         <Link to="/board/wages" class="button">
           {title("wages")}

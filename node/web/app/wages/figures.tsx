@@ -66,6 +66,7 @@ export function PlannedCost({ week, drafts }: { week: Params; drafts?: boolean }
   );
 }
 
+/** The link has the group as one parameter, because the report's other controls keep only one value of each. */
 export function RunCost({ from, to, group }: { from: string; to: string; group?: Params }): VNode {
   const load = useGet("/v1/costs", { from, to, ...group, only: "actual", fresh: true });
   return (
@@ -74,7 +75,7 @@ export function RunCost({ from, to, group }: { from: string; to: string; group?:
         <>
           <p>
             <strong>{t("runCost", { cost: money(costs.total.actual, costs) })}</strong>{" "}
-            <Link to={address("/board/costs", { from, to })}>{t("report")}</Link>
+            <Link to={address("/board/costs", { from, to, group: address("", group).slice(1) })}>{t("report")}</Link>
           </p>
           <Gaps of={costs} />
         </>

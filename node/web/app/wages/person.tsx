@@ -4,47 +4,40 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { call, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
-import { Action, type Explain, Field, Form } from "../lib/form";
+import { Action, Field, Form } from "../lib/form";
 import { dateTime } from "../lib/format";
 import { placeWord } from "../lib/places";
 import { Dialog, Fold, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { jobName, offered } from "../lib/workplace";
-import { saved } from "../people/parts";
 import { Choice } from "../settings/controls";
 import { AmountInput } from "./amount";
+import { type Change, explainOwnRate, useSaveRates } from "./confirm";
 import { amountsOf, currencyOf, type Rate, rateText, times } from "./money";
 import { t } from "./texts";
-
-export const explainOwnRate: Explain = ({ field }) => (field === "self_approval" ? t("ownRate") : undefined);
-
-const send = (change: Schemas["RateChange"]): Promise<void> => call("post", "/v1/wages", {}, { changes: [change] }).then(saved);
 
 export function PersonDialog({ person: { employee, name }, onClose }: { person: Schemas["PersonWages"]; onClose(): void }): VNode {
   const { workplace } = useApp().company;
   const load = useGet("/v1/wages", { employee });
+  const text = (rate: Rate): string => rateText(rate, load.data ? currencyOf(load.data) : {}, workplace);
+  const { save, remove, question } = useSaveRates((change) => `${name || employee}: ${text(change)}`);
   return (
     <Dialog title={name || employee} onClose={onClose}>
       <Loaded from={load}>
         {(wages) => {
           const [person] = wages.employees;
           const { rates = [], history = [] } = person ?? {};
-          const text = (rate: Rate): string => rateText(rate, currencyOf(wages), workplace);
           return (
             <div class="stack">
               {rates.map((rate) => (
                 <div key={`${rate.from} ${rate.job}`} class="row">
                   <span>{text(rate)}</span>
-                  <Action
-                    class="quiet danger"
-                    explain={explainOwnRate}
-                    run={() => send({ employee, from: rate.from, job: rate.job, remove: true })}
-                  >
+                  <button type="button" class="quiet danger" onClick={() => remove({ employee, ...rate, remove: true })}>
                     {word("remove")}
-                  </Action>
+                  </button>
                 </div>
               ))}
-              <NewRate key={history.at(-1)?.at} employee={employee} first={!rates.length} />
+              <NewRate key={history.at(-1)?.at} employee={employee} first={!rates.length} send={(change) => save([change])} />
               {person && history.length > 0 && (
                 <Fold title={t("history")}>
                   <Changes key={history.at(-1)?.at} of={person} text={text} />
@@ -54,6 +47,7 @@ export function PersonDialog({ person: { employee, name }, onClose }: { person: 
           );
         }}
       </Loaded>
+      {question}
     </Dialog>
   );
 }
@@ -84,7 +78,7 @@ function Changes({ of: page, text }: { of: Schemas["PersonWages"]; text(rate: Ra
   );
 }
 
-function NewRate({ employee, first }: { employee: string; first: boolean }): VNode {
+function NewRate({ employee, first, send }: { employee: string; first: boolean; send(change: Change): Promise<void> }): VNode {
   const { workplace, today } = useApp().company;
   const [per, setPer] = useState<(typeof times)[number]>("hour");
   const [job, setJob] = useState("");
