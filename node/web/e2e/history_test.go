@@ -25,6 +25,8 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	api[object](s, s.token, "PUT /v1/employees/anna/badges/106", object{}, 204)
 	api[object](s, s.token, "PUT /v1/leave-allowances", object{"allowances": []object{{"kind": "leave", "days": 28}, {"kind": "sick"}}}, 204)
 	api[object](s, owner, "PUT /v1/company", object{"self_approval": true, "setup_done": true, "preset": "us-federal"}, 200)
+	api[object](s, owner, "PUT /v1/employees/mia/roles", object{"roles": []string{"manager"}, "team": "Kitchen"}, 200)
+	api[object](s, owner, "PUT /v1/wages/options", object{"managers_see_costs": true}, 204)
 
 	log := s.Run("audit-log", s.company, "--database-url="+s.Env.OperatorURL("eu-west"))
 	if !strings.Contains(log, `mia (manager)  change  anna employees: {"team":"Bar"} -> {"pin":`) || strings.Contains(log, "argon") {
@@ -34,7 +36,9 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	p := s.tab(t)
 	p.accept(s.URL() + "/board/history#code=" + s.OwnerCode("olga"))
 	p.sees("Managers can edit and approve their own time: No → Yes")
-	p.sees("Role: Employee → ")
+	p.sees("Role: Employee → Owner")
+	p.sees("Role: Employee → Team manager (Kitchen)")
+	p.sees("→ Managers see costs")
 	p.sound()
 	p.hit("Show details")
 	p.sees("Name: <img src=x>")

@@ -26,6 +26,7 @@ import { choice } from "./choices";
 import { describeUse } from "./inspection";
 import { deviceName, type Names } from "./names";
 import { describeOwnPay } from "./own-pay";
+import { describeRoles } from "./roles";
 import { kind as kindWord, member, t } from "./texts";
 import { describeWages } from "./wages";
 
@@ -171,6 +172,7 @@ const phrases: Record<string, (v: Values, zone: string) => string> = {
   dispute_decision: (v) => join(requests(v.decision === "accepted" ? "accepted" : "rejected"), v.reason),
   sign_offs: (v) => signOffWord("hours_signed", { hours: duration(Number(v.total_seconds)) }),
   own_pay: describeOwnPay,
+  roles: describeRoles,
   wages: describeWages,
   punches: (v) => t("created", { n: Number(v.punches) }),
   api_key: (v) => join(...[v.key_state, v.scopes].flat().map((name) => keyWord.maybe(String(name)) ?? name)),
@@ -195,7 +197,8 @@ export function kindOf({ kind, changes }: Entry): string {
 
 export function lines(kind: string, change: Change, zone: string): Line[] {
   const key = kind === "holidays" ? calendarName(change.key ?? "") : change.key;
-  const heading = join(span(start(change.from), change.to), ["badges", "schedules", "holidays"].includes(kind) && key);
+  const subject = kind === "roles" ? label("role") : ["badges", "schedules", "holidays"].includes(kind) && key;
+  const heading = join(span(start(change.from), change.to), subject);
   const phrase = phrases[kind];
   if (phrase) {
     const gone = { shifts: people("pattern"), sign_offs: signOffWord("sign_off_withdrawn") }[kind] ?? t("gone");
