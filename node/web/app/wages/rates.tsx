@@ -94,7 +94,8 @@ function Everyone({ wages, typed, setTyped, onOpen }: EveryoneProps): VNode {
   const { save, question } = useSaveRates(describe, () => setTyped(() => []));
   const saveFilled = (): Promise<void> =>
     save(filled.map(({ person, amount, per }) => ({ employee: person.employee, ...amountsOf(amount.trim(), per) })));
-  const enter = (entry: Typed): void => setTyped((old) => [...old.filter(({ person }) => person.employee !== entry.person.employee), entry]);
+  const enter = (entry: Typed): void =>
+    setTyped((old) => [...old.filter(({ person }) => person.employee !== entry.person.employee), entry]);
   const row = (person: Person): VNode => (
     <tr key={person.employee}>
       <th scope="row">
