@@ -42,6 +42,9 @@ type OutboxConfig struct {
 	// Source names the device, as the Source of its punches does. Run then tells the service every few minutes that the
 	// device works. If Source is empty, the service hears of the device with its punches alone.
 	Source string
+	// Unattended is for a device that cannot tell anybody of a refusal, such as a time clock behind a gateway. Its reports then
+	// count quarantined punches and the lines of SetAside as waiting, so that no total is complete until a person has settled them.
+	Unattended bool
 	// MaxItems bounds the number of waiting and quarantined punches. The default is 10,000, five days of a gate that 500
 	// people pass four times a day.
 	MaxItems int

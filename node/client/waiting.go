@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -79,21 +80,23 @@ type report struct {
 	mu    sync.Mutex // guards the fields below
 	at    time.Time  // of the latest report, on the monotonic clock
 	count int
+	stuck int // what an unattended outbox has reported besides
 }
 
-func (r *report) set(count int) {
+func (r *report) set(count, stuck int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.at = time.Now()
 	r.count = count
+	r.stuck = stuck
 }
 
-// due reports whether an empty outbox should send a heartbeat: its last report counted waiting punches, or it has reported
-// nothing for contactEvery.
-func (r *report) due(now time.Time) bool {
+// due reports whether an empty outbox should send a heartbeat: its last report counted waiting punches or another number
+// of stuck ones, or it has reported nothing for contactEvery.
+func (r *report) due(now time.Time, stuck int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.count > 0 || r.at.IsZero() || now.Sub(r.at) >= contactEvery
+	return r.count > 0 || r.stuck != stuck || r.at.IsZero() || now.Sub(r.at) >= contactEvery
 }
 
 // reporting returns a context whose requests report the punches in waiting, except for those in sent. Both lists are
@@ -111,8 +114,49 @@ func (o *Outbox) reporting(ctx context.Context, waiting, sent []string) context.
 		}
 		w.Count++
 	}
-	o.report.set(w.Count)
+	stuck := o.stuck()
+	o.report.set(w.Count, len(stuck))
+	for _, at := range stuck {
+		if w.Count == 0 || at.Before(w.Oldest) {
+			w.Oldest = at
+		}
+		w.Count++
+	}
 	return WithWaiting(o.listening(ctx), w)
+}
+
+var dateInLine = regexp.MustCompile(`\d{4}-\d\d-\d\d`)
+
+// stuck returns the earliest possible time of each punch that an unattended outbox holds and will not send by itself. It takes no lock,
+// because a request must not wait for one, and the next report corrects a count that has met a change. What it cannot read may be of any time.
+func (o *Outbox) stuck() (times []time.Time) {
+	if !o.cfg.Unattended {
+		return nil
+	}
+	anyTime := time.Unix(0, 0)
+	names, listErr := o.disk.list(quarantineDir)
+	lines, readErr := o.aside()
+	if listErr != nil || readErr != nil {
+		return []time.Time{anyTime}
+	}
+	for _, name := range names {
+		if !isPunchFile(quarantineDir, name) {
+			continue
+		}
+		if e, err := o.loadDamaged(name); err == nil && e.Correction == nil {
+			times = append(times, e.ID.Time())
+		}
+	}
+	for _, line := range lines {
+		const easternmost = 14 * time.Hour
+		at := anyTime
+		// A date in the future shows only that the device's clock is wrong.
+		if date, err := time.Parse(time.DateOnly, dateInLine.FindString(line)); err == nil && date.Add(-easternmost).Before(o.cfg.Clock()) {
+			at = date.Add(-easternmost)
+		}
+		times = append(times, at)
+	}
+	return times
 }
 
 // Contact sends a heartbeat that says that the outbox is empty, if one is due and the outbox has a Source. Run calls it
@@ -120,7 +164,7 @@ func (o *Outbox) reporting(ctx context.Context, waiting, sent []string) context.
 // absent while a device is silent.
 func (o *Outbox) Contact(ctx context.Context, s Sender) {
 	device, ok := s.(contacter)
-	if !ok || o.cfg.Source == "" || !o.report.due(time.Now()) {
+	if !ok || o.cfg.Source == "" || !o.report.due(time.Now(), len(o.stuck())) {
 		return
 	}
 	in, err := o.lockedScan(ctx)
@@ -128,6 +172,6 @@ func (o *Outbox) Contact(ctx context.Context, s Sender) {
 		return
 	}
 	if err := device.Contact(o.reporting(ctx, nil, nil), o.cfg.Source); err != nil {
-		o.report.set(1) // the next flush tries again
+		o.report.set(1, 0) // the next flush tries again
 	}
 }

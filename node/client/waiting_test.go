@@ -3,6 +3,8 @@ package client
 import (
 	"context"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -60,6 +62,52 @@ func (r *reports) setAway(away bool) {
 	r.away = away
 }
 
+func TestAnUnattendedOutboxReportsWhatNeedsAPerson(t *testing.T) {
+	var r reports
+	urls, _ := servers(t, r.answer)
+	c := mustNew(t, urls)
+	dir := t.TempDir()
+	o, err := OpenOutbox(OutboxConfig{Dir: dir, Source: "gate", Unattended: true})
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	must(err)
+	wantHeartbeats := func(want ...string) {
+		t.Helper()
+		o.Contact(t.Context(), c)
+		if got := r.take(); !slices.Equal(got, want) {
+			t.Errorf("the heartbeats are %q, want %q", got, want)
+		}
+	}
+	const contact = "/v1/sources/gate/contact gate "
+	wantHeartbeats(contact + " -")
+
+	at := time.Date(2025, 11, 28, 8, 51, 0, 0, time.UTC)
+	refused := Request{Employee: "anna", Kind: punch.In, At: at, Source: "gate"}.WithID()
+	_, err = o.PutAll(t.Context(), []Request{refused})
+	must(err)
+	must(o.locked(t.Context(), func() error { return o.quarantine(refused.ID, &Error{Code: punch.Forbidden, Final: true}) }))
+	wantHeartbeats(contact + "x 08:51:00")
+	wantHeartbeats() // nothing has changed
+
+	must(o.SetAside(t.Context(), []string{"7\t2025-10-26 02:30:00\t0"}))
+	wantHeartbeats(contact + "xx 10:00:00") // when that date began in the easternmost zone
+	must(o.SetAside(t.Context(), []string{"no date"}))
+	wantHeartbeats(contact + "xxx 00:00:00")
+
+	must(os.Remove(filepath.Join(dir, asideFile)))
+	_, err = o.Correct(t.Context(), refused.ID, at.Add(time.Minute))
+	must(err)
+	_, err = o.Flush(t.Context(), c)
+	must(err)
+	if got := r.take(); len(got) != 1 || !strings.HasSuffix(got[0], " -") {
+		t.Errorf("after the correction the reports are %q, want one without punches", got)
+	}
+}
+
 // TestAnOutboxReportsWhatItHolds follows a kiosk through an outage: each request says how many other punches it holds.
 func TestAnOutboxReportsWhatItHolds(t *testing.T) {
 	var r reports
@@ -95,7 +143,7 @@ func TestAnOutboxReportsWhatItHolds(t *testing.T) {
 	if lines := r.take(); len(lines) > 0 {
 		t.Errorf("the service knows that the outbox is empty, and was told %q", lines)
 	}
-	o.report.set(1)
+	o.report.set(1, 0)
 	o.Contact(t.Context(), c)
 	wantLast("an empty outbox of which the service knows a punch", "/v1/sources/kiosk/contact kiosk  -")
 }
@@ -111,7 +159,7 @@ func TestRunReportsAnIdleDevice(t *testing.T) {
 	}
 	r.setAway(true)
 	o.Contact(t.Context(), c)
-	if !o.report.due(time.Now()) {
+	if !o.report.due(time.Now(), 0) {
 		t.Error("a contact that failed is not due again")
 	}
 	r.setAway(false)
@@ -122,7 +170,7 @@ func TestRunReportsAnIdleDevice(t *testing.T) {
 	if lines := r.take(); len(lines) != 1 || lines[0] != "/v1/sources/kiosk/contact kiosk  -" {
 		t.Errorf("an idle device reported %q", lines)
 	}
-	if now := time.Now(); o.report.due(now) || !o.report.due(now.Add(contactEvery)) {
+	if now := time.Now(); o.report.due(now, 0) || !o.report.due(now.Add(contactEvery), 0) {
 		t.Error("the next contact is not due after its interval")
 	}
 }

@@ -69,6 +69,8 @@ func newDevice(cfg *Config, serial string, t Terminal, deps Deps) (*device, erro
 	box, err := client.OpenOutbox(client.OutboxConfig{
 		Dir: folder, Company: cfg.Company, Source: serial, MaxItems: maxWaiting, MaxBytes: maxWaiting * punchBytes, Log: log, Clock: deps.Clock,
 		Receipts: true, // the outbox resends from them after a restore of the database
+		// The terminal has told the person that the punch is recorded.
+		Unattended: true,
 	})
 	return &device{
 		serial: serial, settings: t, network: network, folder: folder, box: box, deps: deps, log: log,
