@@ -23,6 +23,7 @@ import (
 type payExportQuery struct {
 	exportQuery
 	layout, language string
+	moved            string // which team counts for someone who has changed teams between two files
 	acceptIncomplete bool
 	exclude          []string
 	group            payroll.Group
@@ -31,12 +32,14 @@ type payExportQuery struct {
 func (q *payExportQuery) look() board.Look { return board.Look{Fresh: true, Nearby: !q.Primary} }
 
 func parsePayExportQuery(c *call) (q payExportQuery, err error) {
-	p := c.parameters("from", "to", "format", "layout", "language", "accept_incomplete", "exclude", "teams", "sites", "except", "fresh")
+	p := c.parameters("from", "to", "format", "layout", "language", "accept_incomplete", "exclude", "teams", "sites", "except", "moved", "fresh")
 	q.ExportQuery = feed.ExportQuery{Company: c.caller.Company, What: "payroll", Format: "xlsx", Primary: p.flag("fresh")}
 	q.layout = p.text("layout")
 	q.language = cmp.Or(p.text("language"), "en")
 	q.acceptIncomplete = p.flag("accept_incomplete")
 	q.group = p.payGroup()
+	q.ByTeam = len(q.group.Teams) > 0
+	q.moved = p.choice("moved", "earlier", "current")
 	q.exclude, err = payroll.ParseExclusions(p.values.Get("exclude"))
 	p.fail(err)
 	q.Excluded = strings.Join(q.exclude, ", ")
@@ -175,6 +178,9 @@ func (a *API) describePayExport(c *call, q *payExportQuery) (*payroll.Export, er
 		}
 		run.Settings = co.Settings
 		run.Upgrades = co.Upgrades
+		if err := a.placeMoved(c, home, q, run); err != nil {
+			return err
+		}
 		if err := a.checkGroup(c, home, run); err != nil {
 			return err
 		}

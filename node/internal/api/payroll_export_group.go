@@ -36,6 +36,22 @@ func (p *parameters) groupNames(parameter string) []string {
 	return names
 }
 
+// placeMoved settles the teams of those who have changed theirs since an earlier file, or refuses if the caller has not said how.
+func (a *API) placeMoved(c *call, home string, q *payExportQuery, run *payroll.Export) error {
+	if !q.ByTeam || q.moved == "current" {
+		return nil
+	}
+	moves, err := a.store.TeamMoves(c.ctx, home, q.ExportQuery)
+	if err != nil {
+		return err
+	}
+	if q.moved == "" {
+		return run.Group.CheckMoves(moves)
+	}
+	run.Group.Earlier = moves
+	return nil
+}
+
 // checkGroup refuses a site or a team that the company does not have, because an export that leaves out a mistyped team
 // would pay that team's people.
 func (a *API) checkGroup(c *call, home string, run *payroll.Export) error {
@@ -50,7 +66,7 @@ func (a *API) checkGroup(c *call, home string, run *payroll.Export) error {
 		return nil // the list may be cut off, so it cannot prove that a team is missing
 	}
 	for _, team := range run.Group.Teams {
-		if !slices.Contains(teams, team) {
+		if !slices.Contains(teams, team) && !run.Group.HadTeam(team) {
 			return punch.InvalidField("teams", "nobody is in the team %q; check its spelling and capitals", team)
 		}
 	}

@@ -84,6 +84,8 @@ type ExportQuery struct {
 	Primary bool
 	// Excluded names, for the audit log, the payable amounts that the caller has accepted to go without.
 	Excluded string
+	// ByTeam tells the audit log that the file's people were chosen by their teams.
+	ByTeam bool
 }
 
 // Exports maps the name of each export to its CSV columns.

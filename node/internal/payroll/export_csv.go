@@ -43,6 +43,9 @@ func (r *Export) CSV(l *Layout) (_ *CSV, err error) {
 	if err := l.checkAnswered(s); err != nil {
 		return nil, err
 	}
+	if err := l.checkNamesakes(s); err != nil {
+		return nil, err
+	}
 	if l == nil {
 		l = &Layout{Separator: ",", DecimalMark: "."}
 		for _, field := range slices.Concat(personFields, s.amounts.columns(), periodFields, s.amounts.lastColumns()) {

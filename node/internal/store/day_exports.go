@@ -192,7 +192,11 @@ func (db *DB) AuditExport(ctx context.Context, by access.Actor, home string, q f
 		if q.Excluded != "" {
 			what += " excluding " + q.Excluded
 		}
-		return writeAudit(ctx, by, tx, home, q.Company, audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", what, q.From, q.To)})
+		entry := audited{action: "export", subject: fmt.Sprintf("%s from %s to %s", what, q.From, q.To)}
+		if q.ByTeam {
+			entry.document = exportedByTeam
+		}
+		return writeAudit(ctx, by, tx, home, q.Company, entry)
 	})
 }
 

@@ -52,6 +52,14 @@ func TestClerkLeavesOutATeamAndPreparesTheFileForExcel(t *testing.T) {
 	if file := p.download("Download CSV"); !bytes.HasPrefix(file, []byte("employee,")) || len(readRecords(t, file)) != 1 {
 		t.Errorf("want one person and no byte-order mark in %q", file)
 	}
+	api[object](s, s.token, "PUT /v1/employees/anna", object{"team": "Agency"}, 204)
+	p.hit("Download CSV")
+	p.sees("have changed teams since an earlier file")
+	p.sound()
+	if file := p.download("Use the same teams as the first file"); len(readRecords(t, file)) != 1 {
+		t.Errorf("want the same person again in %q", file)
+	}
+	api[object](s, s.token, "PUT /v1/employees/anna", object{"team": ""}, 204)
 	p.hit("Prepare CSV files for Excel")
 	p.sound()
 	for button, start := range map[string]string{"Download CSV": "\uFEFFemployee,", "Download workbook": "PK"} {

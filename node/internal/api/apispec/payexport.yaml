@@ -26,6 +26,12 @@ paths:
           description: Only the people who belong to these sites on the last date, with all their hours. With `teams`, either is enough.
           schema: {$ref: "#/components/schemas/PayGroupNames"}
         - {name: except, in: query, description: Everyone but the people of `teams` and `sites`., schema: {type: string, enum: ["1"]}}
+        - name: moved
+          in: query
+          description: |
+            If somebody has joined or left `teams` since the first file by team of the same dates, the export gets 409 without this.
+            `earlier` uses the teams of that time, so that the files pay everybody once. `current` is for replacing the earlier files.
+          schema: {type: string, enum: [earlier, current]}
         - {name: format, in: query, description: "`csv` by default with a layout, otherwise `xlsx`.", schema: {type: string, enum: [xlsx, csv]}}
         - {name: layout, in: query, description: The id of a saved CSV layout., schema: {type: string}}
         - {name: accept_incomplete, in: query, description: Use the layout even if hours may be missing., schema: {type: string, enum: ["1"]}}

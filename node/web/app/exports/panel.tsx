@@ -4,10 +4,11 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { download, Refusal, type Schemas, useGet } from "../lib/api";
 import { useApp } from "../lib/context";
-import { Action, Field, Form } from "../lib/form";
+import { Action, Field, Form, Message } from "../lib/form";
 import { Card, Dialog, Fold, Loaded } from "../lib/ui";
 import { word } from "../lib/words";
 import { isDivided, type Layout, LayoutDialog } from "./layout";
+import { type Moved, useMoved } from "./moved";
 import { t as option } from "./option-texts";
 import { GroupBadge, type Options } from "./options";
 import { type Program, programs } from "./programs";
@@ -119,10 +120,13 @@ function Offer({ name, hint, notes, children }: { name: string; hint: string; no
   );
 }
 
+const namesakesIn = ({ detail = "" }: Schemas["Problem"]): string => /\((.*)\)/.exec(detail)?.[1] ?? "";
+
 /** What the clerk has accepted for one download. */
 interface Answers {
   exclude: string[];
   incomplete?: boolean;
+  moved?: Moved;
 }
 
 /**
@@ -134,16 +138,26 @@ function LayoutDownload({ id, layout, from, to, options, edit }: Props & { id: s
   // next has the earlier answers, and the one that the open dialog asks for.
   const [asking, setAsking] = useState<{ next: Answers; amounts?: Amounts }>();
   const close = (): void => setAsking(undefined);
+  const { attempt, question } = useMoved();
   const ask = (error: unknown, given: Answers): void => {
     const { field, unanswered: amounts } = error instanceof Refusal ? error.problem : {};
     if (amounts) setAsking({ amounts, next: { ...given, exclude: [...given.exclude, ...amounts.map(({ amount }) => amount)] } });
     else if (field === "accept_incomplete") setAsking({ next: { ...given, incomplete: true } });
+    else if (error instanceof Refusal && field === "name") throw new Message(t("namesakes", { ids: namesakesIn(error.problem) }));
     else throw error;
   };
   const save = (given: Answers): Promise<void> =>
     download(
       "/v1/payroll/export",
-      { from, to, layout: id, accept_incomplete: given.incomplete, exclude: asParameter(given.exclude), ...options.group },
+      {
+        from,
+        to,
+        layout: id,
+        accept_incomplete: given.incomplete,
+        exclude: asParameter(given.exclude),
+        ...options.group,
+        moved: given.moved,
+      },
       file_name?.replace(/\{from\}/g, from).replace(/\{to\}/g, to) ??
         `${name}-${from}-${to}${options.suffix}${given.incomplete ? "-incomplete" : ""}.csv`,
       { byteOrderMark: options.byteOrderMark },
@@ -154,9 +168,10 @@ function LayoutDownload({ id, layout, from, to, options, edit }: Props & { id: s
   };
   return (
     <>
-      <Action run={() => save({ exclude: [] })}>
+      <Action run={() => attempt((moved) => save({ exclude: [], moved }))}>
         {t("get")} <span class="unseen">{name}</span>
       </Action>
+      {question}
       {asking?.amounts && (
         <Dialog title={lacking("heading", { name })} onClose={close}>
           <Form submit={lacking("editLayout")} onCancel={close} onSubmit={editInstead}>

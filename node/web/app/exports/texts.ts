@@ -21,6 +21,13 @@ export const t = texts({
   totals: ["Totals", "Summen", "Totales", "الإجماليات", "合计"],
   punches: ["Punches", "Buchungen", "Fichajes", "التسجيلات", "打卡记录"],
   incomplete: ["Hours may be missing", "Es können Stunden fehlen", "Pueden faltar horas", "قد تكون بعض الساعات ناقصة", "工时可能不完整"],
+  namesakes: [
+    "Two people have the same name ({ids}), and this layout has no employee ID to tell them apart. Add that column, or make their names differ.",
+    "Zwei Personen haben denselben Namen ({ids}), und diesem Layout fehlt die Personalnummer. Ergänzen Sie diese Spalte, oder unterscheiden Sie die Namen.",
+    "Dos personas tienen el mismo nombre ({ids}) y este formato no incluye el ID de empleado. Añade esa columna o diferencia sus nombres.",
+    "لشخصين الاسم نفسه ({ids})، ولا يتضمن هذا التنسيق رقم الموظف. أضف ذلك العمود أو ميّز بين الاسمين.",
+    "有两人同名（{ids}），而此格式没有工号列可供区分。请添加该列，或使两人的姓名不同。",
+  ],
   incompleteHint: [
     "The period isn’t over, a device hasn’t reported, or hours are still being calculated. The workbook’s Completeness sheet has the details.",
     "Der Zeitraum läuft noch, ein Gerät hat sich nicht gemeldet oder Stunden werden noch berechnet. Näheres steht in der Arbeitsmappe unter „Vollständigkeit“.",

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { language } from "../../src/messages.js";
+import { useMoved } from "../exports/moved";
 import { GroupBadge, type Options, OptionsForm } from "../exports/options";
 import { t as exported, fieldName } from "../exports/texts";
 import { download, type Schemas, useGet } from "../lib/api";
@@ -52,14 +53,15 @@ export function Totals({ run, options }: { run: Schemas["PayRun"]; options: Opti
   const { may } = useApp();
   const { from, to } = run;
   const load = useGet("/v1/payroll/totals", { from, to, ...options.group, fresh: true });
+  const { attempt, question } = useMoved();
   const save = (format: string): Promise<void> =>
-    download(
-      "/v1/payroll/export",
-      { from, to, format, language: language(), ...options.group },
-      `payroll-${from}-${to}${options.suffix}.${format}`,
-      {
-        byteOrderMark: format === "csv" && options.byteOrderMark,
-      },
+    attempt((moved) =>
+      download(
+        "/v1/payroll/export",
+        { from, to, format, language: language(), ...options.group, moved },
+        `payroll-${from}-${to}${options.suffix}.${format}`,
+        { byteOrderMark: format === "csv" && options.byteOrderMark },
+      ),
     );
   return (
     <Card title={exported("totals")} actions={<GroupBadge {...options} />}>
@@ -72,6 +74,7 @@ export function Totals({ run, options }: { run: Schemas["PayRun"]; options: Opti
         <Action run={() => save("csv")}>{exported("getCSV")}</Action>
       </div>
       <OptionsForm {...options} />
+      {question}
     </Card>
   );
 }
