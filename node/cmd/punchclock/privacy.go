@@ -74,7 +74,7 @@ type employeeErase struct {
 	privacy
 	person
 	Reason      string `help:"Reason, for the audit log. It must not name the employee." required:""`
-	ConfirmOwed bool   `help:"Erase the employee although something is still owed. Without this, the command lists those amounts and erases nothing. The audit log records them."`
+	ConfirmOwed bool   `help:"Erase the employee although something is still owed, or a device may still hold punches. Without this, the command lists those and erases nothing. The audit log records the amounts."`
 }
 
 // Run implements the command.

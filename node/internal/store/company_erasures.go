@@ -14,6 +14,7 @@ import (
 	"github.com/punchclock/punchclock/node/internal/access"
 	"github.com/punchclock/punchclock/node/internal/change"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/fold"
 	"github.com/punchclock/punchclock/node/internal/history"
 	"github.com/punchclock/punchclock/node/internal/payable"
@@ -137,6 +138,11 @@ func (db *DB) beginErasure(ctx context.Context, v *companyView, lock sheetLock, 
 	if err != nil {
 		return nil, err
 	}
+	if !r.confirmOwed {
+		if err := checkDelivered(ctx, v, (last + 2).Time(), now); err != nil {
+			return nil, err
+		}
+	}
 	pay, err := db.readErasedPay(ctx, v, employee)
 	if err != nil {
 		return nil, err
@@ -212,6 +218,20 @@ func removeRows(ctx context.Context, v *companyView, employees ...string) (done 
 	}
 	done["sessions"], err = forgetSessions(ctx, v, employees)
 	return done, err
+}
+
+// checkDelivered refuses an erasure while a device may hold punches from before a time, because they would never be paid.
+func checkDelivered(ctx context.Context, v *companyView, before, now time.Time) error {
+	var rules board.Company
+	v.queueCompanyRules(&rules)
+	if err := v.tx.Flush(ctx); err != nil {
+		return err
+	}
+	if holders := board.MayHold(rules.Sources, before, now); len(holders) > 0 {
+		return &punch.Error{Code: punch.Conflict, Field: "confirm-owed", Message: fmt.Sprintf("nothing was erased, because the devices %q may "+
+			"still hold punches of the employee; let them deliver or retire them, or add --confirm-owed", holders)}
+	}
+	return nil
 }
 
 // checkErasure returns the database's time and the last date on which the employee has a day or an adjustment. It refuses

@@ -117,6 +117,19 @@ func (s *Source) CompleteUntil() time.Time {
 	return s.LastContact
 }
 
+// MayHold returns the names of the sources that have reported waiting punches from before a time, or that have been silent since
+// before it. A source that was heard within the last hour and has reported nothing is taken to be up to date.
+func MayHold(sources []Source, before, now time.Time) (names []string) {
+	for i := range sources {
+		s := &sources[i]
+		silent := s.Expected(now) && now.Sub(s.LastContact) > time.Hour
+		if (s.Waiting > 0 || silent) && s.CompleteUntil().Before(before) {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
 // forgetAfter is how long readers wait for a silent source that has reported no waiting punches. Without a limit, a
 // terminal that was taken away would keep every date incomplete forever. The limit covers a month and the following month
 // in which it is paid, because a terminal without a network cannot report that it holds punches. A source that is known
