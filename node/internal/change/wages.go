@@ -71,7 +71,8 @@ func (r Rates) decide(d *decision) error {
 		}
 		confirmed := map[table.Code]bool{table.UnusualRate: e.ConfirmAmount, table.ClosedRate: e.ConfirmClosed}
 		for _, doubt := range o.Findings {
-			if name := rateConfirmations[doubt.Code]; !confirmed[doubt.Code] {
+			if !confirmed[doubt.Code] {
+				name := rateConfirmations[doubt.Code]
 				return refuse(punch.Conflict, fmt.Sprintf("changes[%d].%s", i, name), "the change for %s %s; if that is meant, send it with %s",
 					e.Employee, doubt.Message, name)
 			}
