@@ -86,13 +86,13 @@ func (db *DB) readHeld(ctx context.Context, held *heldSnapshot, do func(context.
 	return withOperation(db.inReadSlot(fairshare.For(ctx, held.company), held.home, func() error {
 		ctx, cancel := context.WithTimeout(ctx, held.timeout)
 		defer cancel()
-		err := dbconn.Within(ctx, held.tx, func(tx *dbconn.Tx) error {
-			return do(ctx, &companyView{tx: tx, home: held.home, from: held.home, company: held.company})
+		return dbconn.Within(ctx, held.tx, func(tx *dbconn.Tx) error {
+			err := do(ctx, &companyView{tx: tx, home: held.home, from: held.home, company: held.company})
+			if db.Engine == PostgreSQL {
+				// This keeps the snapshot, but releases the locks on the tables, for which a migration would wait until the end.
+				tx.Queue(`ROLLBACK TO SAVEPOINT unlocked`)
+			}
+			return err
 		})
-		if err == nil && db.Engine == PostgreSQL {
-			// This keeps the snapshot, but releases the locks on the tables, for which a migration would wait until the end.
-			_, err = held.tx.Exec(ctx, `ROLLBACK TO SAVEPOINT unlocked`)
-		}
-		return err
 	}))
 }
