@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"text/tabwriter"
 	"time"
 
+	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/company/state"
+	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/store"
 )
 
@@ -16,6 +19,43 @@ import (
 type closeCommand struct {
 	switching
 	WithoutRequest bool `help:"Close the company although none of its owners has asked for that."`
+
+	AcceptIncomplete bool `help:"Close the company although people are clocked in, or devices have reported punches that they still hold."`
+}
+
+// checkArrived refuses while hours are known to be on their way, because a closed company takes no punch.
+func (c *closeCommand) checkArrived(ctx context.Context, db *store.DB) error {
+	company, err := db.Company(ctx, c.ID)
+	if err != nil {
+		return err
+	}
+	look := board.Look{Fresh: true}
+	rules, _, err := db.CompanyRules(ctx, company.HomeRegion, c.ID, look)
+	if err != nil {
+		return err
+	}
+	var causes []string
+	for _, s := range rules.Sources {
+		if s.Waiting > 0 {
+			causes = append(causes, fmt.Sprintf("the device %q holds %d punches", s.Name, s.Waiting))
+		}
+	}
+	today := attendance.DateOf(time.Now().UTC())
+	for date := today - 2; date <= today+1; date++ { // a night shift in any time zone
+		for _, status := range []attendance.Status{attendance.Working, attendance.OnBreak} {
+			page, _, err := db.Board(ctx, company.HomeRegion, board.Query{Company: c.ID, Date: date, Status: status, Limit: 5}, look)
+			if err != nil {
+				return err
+			}
+			for i := range page.Rows {
+				causes = append(causes, page.Rows[i].Employee+" is clocked in")
+			}
+		}
+	}
+	if causes == nil {
+		return nil
+	}
+	return fmt.Errorf("company %s is still open, because %s; wait for those punches, or add --accept-incomplete", c.ID, strings.Join(causes, ", and "))
 }
 
 // Run implements the command.
@@ -34,6 +74,11 @@ func (c *closeCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	if report.AskedAt.IsZero() && !report.States.Has(state.Closed) && !c.WithoutRequest {
 		return fmt.Errorf("no owner of company %s has asked to close it; an owner can do that in Settings, or you can add --without-request", c.ID)
+	}
+	if !report.States.Has(state.Closed) && !c.AcceptIncomplete {
+		if err := c.checkArrived(ctx, db); err != nil {
+			return err
+		}
 	}
 	if err := db.CloseCompany(ctx, c.actor(), c.ID); err != nil {
 		return err

@@ -83,7 +83,9 @@ func TestACompanyTakesItsDataAndLeaves(t *testing.T) {
 	s.wantCommand(0, command("reopen"), "open again")
 	s.until("201", func() any { return s.send(ana, "POST /v1/punches", held, nil).status })
 	s.wantCommand(1, command("close"), "no owner")
-	s.Run(command("close", "--without-request")...)
+	s.until("1", func() any { return len(s.column(`SELECT '' FROM days WHERE company_id = $1 AND status = 'working'`)) })
+	s.wantCommand(1, command("close", "--without-request"), "ana is clocked in.*--accept-incomplete")
+	s.Run(command("close", "--without-request", "--accept-incomplete")...)
 	s.until("0", func() any { return s.rowsOf("pending") })
 
 	got := s.send(s.owner, "GET /v1/company/export", nil, nil)
