@@ -23,6 +23,8 @@ type RuleSet struct {
 	Schedules []Schedule
 	Holidays  []Holiday
 	Upgrades  []Upgrade
+	// Created is when the company was created, or zero if that is not known. No day's hours depend on it.
+	Created time.Time `json:",omitzero"`
 }
 
 // Upgrade says that a company's days are calculated by a newer rules version from a date on. A release that corrects a calculation
@@ -43,7 +45,11 @@ type Rules struct {
 	makeUpDays  map[holidayKey]time.Weekday // nil without any
 	weekChanges []Date                      // the first dates of weeks that begin on another day than the week before
 	upgrades    []Upgrade
+	created     time.Time
 }
+
+// Created returns RuleSet.Created.
+func (r *Rules) Created() time.Time { return r.created }
 
 // VersionOn returns the rules version by which a date is calculated. A corrected calculation asks it whether it applies.
 func (r *Rules) VersionOn(d Date) int {
@@ -117,6 +123,7 @@ type holidayKey struct {
 func NewRules(set RuleSet) (*Rules, error) {
 	r := &Rules{schedules: make([]schedule, 0, len(set.Schedules)), holidays: make(map[holidayKey]*Holiday, len(set.Holidays))}
 	r.upgrades = slices.Clone(set.Upgrades)
+	r.created = set.Created
 	if len(set.Settings) == 0 {
 		return nil, punch.InvalidField("settings", "must have at least one version; a company needs a time zone")
 	}

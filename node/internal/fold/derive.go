@@ -8,9 +8,11 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/day/payperiod"
+	"github.com/punchclock/punchclock/node/internal/fold/checked"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 	"github.com/punchclock/punchclock/node/internal/zone"
+	"github.com/punchclock/punchclock/node/punch"
 )
 
 const (
@@ -165,7 +167,7 @@ func sameInputs(a, b attendance.Inputs) bool {
 // than a year of ordinary folds.
 //
 // An employee in the roster has a row for each recent date that has begun, because a board must also count who is off.
-// Other employees have rows only for the dates on which they have punches.
+// A new company's empty dates are the exception; see beforeItsTime. Other employees have rows only for the dates on which they have punches.
 func (s *Sheet) keeps(row *Row, day *attendance.Day, now time.Time) bool {
 	if day.Inputs.Punches > 0 || len(day.Sessions) > 0 {
 		return true
@@ -176,7 +178,26 @@ func (s *Sheet) keeps(row *Row, day *attendance.Day, now time.Time) bool {
 	t := today(day, now)
 	fill := row.Fill && (s.fillOnly == nil || (s.fillOnly.From <= day.Date && day.Date <= s.fillOnly.To)) &&
 		(day.Date >= t-emptyBack || counts(day))
-	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (fill || day.Date >= t-fillBack)
+	return row.Rostered && day.Status != attendance.NotEmployed && day.Date <= t && (fill || (day.Date >= t-fillBack && !s.beforeItsTime(row, day)))
+}
+
+// beforeItsTime reports whether a day lies before the company was created, and nothing says that the person was there by then: no first
+// day, no plan, no time off, and no earlier punch within a few days. Rows for such days would make up nearly all of a new company's feed.
+func (s *Sheet) beforeItsTime(row *Row, day *attendance.Day) bool {
+	created := s.rules.Created()
+	if created.IsZero() || day.Date >= today(day, created) {
+		return false
+	}
+	hasStart := !row.Employment.From.IsZero() || len(row.Employments) > 0
+	planned := slices.ContainsFunc(row.Assignments, func(a attendance.Assignment) bool { return a.From <= day.Date })
+	// Every sheet has the punches within this reach, so the answer does not depend on its span.
+	punched := slices.ContainsFunc(row.Punches, func(p attendance.Punch) bool {
+		made := punch.ID(p.ID).Time()
+		date := attendance.DateOf(made.UTC())
+		return made.Before(created) && day.Date-checked.Reach <= date && date <= day.Date+checked.Reach
+	})
+	empty := day.Status == attendance.Off && !counts(day) && len(day.Standby)+len(day.Absences)+len(day.Marks) == 0
+	return empty && !hasStart && !planned && !punched
 }
 
 // counts reports whether a day adds anything to a total.

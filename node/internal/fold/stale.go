@@ -12,6 +12,7 @@ import (
 // release has stored, because two releases that run side by side would otherwise overwrite each other's days forever.
 // It also leaves out a closed day that differs only in its fold version, while such days wait for the refold.
 func stale(s *Sheet, rules *attendance.Rules, now time.Time) (spans []Span) {
+	s.rules = rules
 	for i := range s.Rows {
 		row := &s.Rows[i]
 		add := func(d attendance.Date, replanned bool) {

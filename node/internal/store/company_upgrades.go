@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json/v2"
 	"strconv"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -95,7 +96,9 @@ func recordNewCompanies(ctx context.Context, tx pgx.Tx, created []feedCounter) e
 		regions = append(regions, c.Region)
 		companies = append(companies, c.Company)
 	}
-	return putRecords(ctx, tx, u.Version, new(upgrade.NewRecord()), regions, companies)
+	record := upgrade.NewRecord()
+	record.Created = time.Now().UTC().Truncate(time.Second)
+	return putRecords(ctx, tx, u.Version, &record, regions, companies)
 }
 
 // Uncorrected returns the companies of a home that lack a one-time correction. It may be some seconds old. A company gets all missing

@@ -43,6 +43,7 @@ func (p Present) Facts(ctx context.Context, q checked.Query) (f checked.Facts, e
 		v.queuePeriodsSince(q.Inputs.From, &periods)
 		var position refold.Position
 		v.queueStamps(&f, &position)
+		v.readSettings(v.queue(settingsSQL), func(s *storedSettings) { f.Created = s.record.Created })
 		if q.Inputs.From < q.MaintainedClosed {
 			v.queuePlansStamp(q.Inputs, &f)
 		}

@@ -119,6 +119,7 @@ func (r *ruleRows) parse(company string) (*attendance.RuleSet, error) {
 		set.Schedules = append(set.Schedules, s)
 	}
 
+	set.Created = stored.record.Created
 	slices.SortFunc(set.Settings, func(a, b attendance.Settings) int { return cmp.Compare(a.EffectiveFrom, b.EffectiveFrom) })
 	slices.SortFunc(set.Schedules, func(a, b attendance.Schedule) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.EffectiveFrom, b.EffectiveFrom))

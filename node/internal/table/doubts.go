@@ -183,6 +183,10 @@ var doubts = map[Code]doubt{
 		{"hourly", "only the hourly rate is paid"}, {"salary", "only the salary is paid"}, {Keep, "the salary is paid, and the hourly rate for overtime"},
 	}},
 	JobRate: {never, []answer{{"job", "it is the new rate of that job too"}, {Keep, "the job keeps its rate"}}},
+
+	RateBegins:  {never, []answer{{"today", "the new rate applies from today"}, {"correct", "it corrects the latest rate, from that rate's first date"}}},
+	UnusualRate: keeping(never, "the amount is right"),
+	ClosedRate:  keeping(never, "replace the rate, and change the cost of the closed runs"),
 }
 
 // remembers reports whether an answer may apply to later files. A remembered Skip would drop rows that nobody has seen, so it is kept

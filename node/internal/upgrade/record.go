@@ -33,6 +33,9 @@ type Record struct {
 	Had []Correction `json:"had"`
 	// Notices tell the company's owners what the corrections have changed.
 	Notices []Notice `json:"notices,omitempty"`
+	// Created is when the company was created, if no node of an earlier release could run by then. Only such a company may lack
+	// the empty days from before it existed, because those nodes expect them.
+	Created time.Time `json:"created,omitzero"`
 }
 
 // Notice says that a correction has changed how a company's pay is calculated. The pages have the words for each correction.

@@ -270,7 +270,7 @@ func (r *randomRun) moveCompany(ctx context.Context, f *fault, hold func()) erro
 
 // companySwitches has the commands that begin and end each fault in which an operator turns a company off.
 var companySwitches = map[string]struct{ off, on []string }{
-	closing:    {[]string{"company", "close", "--without-request"}, []string{"company", "reopen"}},
+	closing:    {[]string{"company", "close", "--without-request", "--accept-incomplete"}, []string{"company", "reopen"}},
 	suspension: {[]string{"company", "suspend"}, []string{"company", "resume"}},
 }
 

@@ -55,7 +55,7 @@ func plantMarks(t *testing.T) *markedShop {
 		`PUT /v1/employees/ana {"team":"bar","email":"markedaddress@example.com","pin":"7391845"}`,
 		`PUT /v1/employees/ben {"team":"bar"}`,
 		`PUT /v1/employees/ana/badges/markedbadge {"earlier":true}`,
-		`POST /v1/wages {"changes":[{"employee":"ana","hourly":"7531.86"}]}`,
+		`POST /v1/wages {"changes":[{"employee":"ana","hourly":"7531.86","confirm_amount":true}]}`,
 		`PUT /v1/shifts/options {"drafts":true,"sharing":true}`,
 		`POST /v1/shifts?draft=1 {"changes":[{"employee":"ana","date":"<2>","shift":{"start":"03:47","end":"05:00"}}]}`,
 	} {

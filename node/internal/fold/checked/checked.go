@@ -51,6 +51,8 @@ type Facts struct {
 	Closed  []Dates
 	Doubts  []Doubt
 	Notes   Notes
+	// Created is attendance.RuleSet.Created. The sweep leaves out empty days before it.
+	Created time.Time
 }
 
 // Punches identifies a set of punches. A node only adds to it, which changes Count. Latest also shows if an operator has
@@ -88,6 +90,10 @@ type Plan struct {
 
 // Plan returns what the facts do not prove to be current.
 func (f *Facts) Plan(q Query) Plan {
+	if !f.Created.IsZero() {
+		first := attendance.DateOf(f.Created.UTC()) + 1 // in the easternmost time zone
+		q.Maintained = max(q.Maintained, first)
+	}
 	plan := Plan{Notes: Notes{}}
 	maps.Copy(plan.Notes, f.Notes)
 	today := attendance.DateOf(q.Now.UTC())

@@ -389,6 +389,7 @@ func (r *run) costReport(all prices, sealed map[*person][]attendance.Day, from, 
 			for _, rate := range rates {
 				change := as[object](r, rate)
 				change["employee"] = p.id
+				change["confirm_amount"] = true // random amounts are often unusual
 				changes = append(changes, change)
 			}
 		}

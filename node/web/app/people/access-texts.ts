@@ -62,11 +62,11 @@ export const t = texts({
     "拥有全部权限，并可分配角色。",
   ],
   payroll_hint: [
-    "Payroll access: export all hours and close pay periods",
-    "Lohnbuchhaltung: alle Zeiten exportieren und Zeiträume abschließen",
-    "Acceso a nóminas: exportar todas las horas y cerrar periodos",
-    "صلاحية الرواتب: تصدير كل الساعات وإغلاق الفترات",
-    "薪资权限：导出所有工时并封账",
+    "Payroll access: see and change everyone’s wages, export all hours, and close pay periods",
+    "Lohnbuchhaltung: die Löhne aller sehen und ändern, alle Zeiten exportieren und Zeiträume abschließen",
+    "Acceso a nóminas: ver y cambiar los salarios de todos, exportar todas las horas y cerrar periodos",
+    "صلاحية الرواتب: الاطلاع على أجور الجميع وتعديلها، وتصدير كل الساعات، وإغلاق الفترات",
+    "薪资权限：查看和修改所有人的工资，导出所有工时并封账",
   ],
   only_owner: [
     "Only an owner can change roles.",
