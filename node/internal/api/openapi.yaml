@@ -1955,6 +1955,12 @@ paths:
           description: Only the people who belong to these sites on the last date, with all their hours. With `teams`, either is enough.
           schema: {$ref: "#/components/schemas/PayGroupNames"}
         - {name: except, in: query, description: Everyone but the people of `teams` and `sites`., schema: {type: string, enum: ["1"]}}
+        - name: moved
+          in: query
+          description: |
+            If somebody has joined or left `teams` since the first file by team of the same dates, the export gets 409 without this.
+            `earlier` uses the teams of that time, so that the files pay everybody once. `current` is for replacing the earlier files.
+          schema: {type: string, enum: [earlier, current]}
         - {name: format, in: query, description: "`csv` by default with a layout, otherwise `xlsx`.", schema: {type: string, enum: [xlsx, csv]}}
         - {name: layout, in: query, description: The id of a saved CSV layout., schema: {type: string}}
         - {name: accept_incomplete, in: query, description: Use the layout even if hours may be missing., schema: {type: string, enum: ["1"]}}
@@ -4453,6 +4459,9 @@ paths:
         Each change replaces or removes the rate with the same employee, `from` and `job`. All changes apply or none does, and sending
         them again changes nothing. A rate may begin in a closed period, because it changes only the estimate. Nobody sets her own
         rate, and no key that of its maker, unless the company has `self_approval`. A person has at most 200 rates.
+
+        An unusual amount, and removing or replacing a rate that the cost of a closed run uses, get 409
+        until the change confirms them. `field` names the member to add, as in `changes[0].confirm_amount`. The audit log records it.
       requestBody:
         required: true
         content:
@@ -4525,7 +4534,7 @@ paths:
       summary: Import rates
       description: |
         Takes a CSV file or workbook with a row for each person, job and date. A rate without a date has always applied if it is the
-        person's first, and is refused if it differs from her latest.
+        person's first, and raises the doubt `rate_begins` if it differs from her latest.
 
         The other parameters, the limits and the result are as in `POST /v1/roster/{kind}`. Sending a file again changes nothing.
       parameters:
@@ -8170,6 +8179,8 @@ components:
           properties:
             employee: {$ref: "#/components/schemas/EmployeeID"}
             remove: {type: boolean}
+            confirm_amount: {type: boolean, description: Store the rate although its amount is unusual.}
+            confirm_closed: {type: boolean, description: Remove or replace the rate although the cost of a closed run uses it.}
     WageOptions:
       type: object
       additionalProperties: false
