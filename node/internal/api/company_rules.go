@@ -9,7 +9,6 @@ import (
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/people/roster"
 	"github.com/punchclock/punchclock/node/punch"
-	"github.com/punchclock/punchclock/region"
 )
 
 func listPresets(c *call) (reply, error) {
@@ -67,18 +66,18 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		return reply{}, err
 	}
 	list := settings.List{Place: place, Dates: dates, Year: w.Year}
-	if list.LastYear, err = a.wantsLastYear(c, &co, w.LastYear); err != nil {
-		return reply{}, err
-	}
 	if _, err := place.Days(w.Year, dates); err != nil && w.Year != 0 {
 		return reply{}, punch.InvalidField("year", "%s", err)
 	}
 	var draft settings.Draft
 	var calendar string
 	how := roster.Change{Today: co.today(), Rebuild: true, DryRun: preview}
-	_, err = a.apply(c, how, change.Rules(func(set *attendance.RuleSet) (_ settings.Draft, err error) {
+	_, err = a.apply(c, how, change.CountryHolidays(func(set *attendance.RuleSet, hasPeriods bool) (_ settings.Draft, err error) {
 		co.Settings = set.Settings
 		current := co.On(how.Today)
+		// A new company may bring along the hours of December, whereas one that has paid runs gets no more than it asks for.
+		isNew := current.Calendar == "" && !hasPeriods
+		list.LastYear = *cmp.Or(w.LastYear, &isNew)
 		if w.Site == "" {
 			draft, calendar, err = settings.AddCountry(set, current.Calendar, list, how.Today)
 		} else {
@@ -97,18 +96,4 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		return reply{}, err
 	}
 	return c.answerChange(body, true)
-}
-
-// wantsLastYear says whether a list of holidays includes last year. Unless the caller has chosen, a company's first list does, because
-// the company may bring along the hours of December. One that has closed a run gets no more than it asks for.
-func (a *API) wantsLastYear(c *call, co *company, chosen *bool) (wanted bool, err error) {
-	if chosen != nil || co.On(co.today()).Calendar != "" {
-		return chosen != nil && *chosen, nil
-	}
-	err = a.deps.Homes.AtHome(c.ctx, c.caller.Company, func(home string) error {
-		periods, err := a.store.Periods(c.ctx, region.Name(home), c.caller.Company)
-		wanted = len(periods) == 0
-		return err
-	})
-	return wanted, err
 }

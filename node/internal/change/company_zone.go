@@ -54,7 +54,7 @@ func (z CompanyZone) checkSettings(d *decision) error {
 		return nil
 	}
 	versions := []attendance.Settings{*d.stored.settingsOn(d.today)}
-	if d.Rebuild {
+	if d.overrides[rebuild] {
 		versions = d.stored.versions()
 	}
 	for i := range versions {

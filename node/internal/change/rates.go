@@ -26,8 +26,9 @@ func (d *decision) followRates(c Change) {
 		return
 	}
 	stored := d.stored.ruleSet()
-	hasChosen := slices.ContainsFunc(stored.Settings, func(s attendance.Settings) bool { return s.RatesByCalendar })
-	if hasChosen || settings.RatesKindsOfDay(&stored, d.today) {
+	// A company that has ever had the setting, as a new one has by default, lacks it only by choice.
+	hasIt := func(s attendance.Settings) bool { return s.RatesByCalendar }
+	if hasIt(d.stored.Upgrades.Defaults("")) || slices.ContainsFunc(stored.Settings, hasIt) || settings.RatesKindsOfDay(&stored, d.today) {
 		return
 	}
 

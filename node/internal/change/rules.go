@@ -155,3 +155,18 @@ func (draft Rules) decide(d *decision) error {
 	d.version = nil
 	return nil
 }
+
+// CountryHolidays is Rules for a draft that also depends on whether the company has ever stored a pay period.
+type CountryHolidays func(stored *attendance.RuleSet, hasPeriods bool) (settings.Draft, error)
+
+func (CountryHolidays) needs() (Needs, error) {
+	n, err := Rules(nil).needs()
+	n.Periods = true
+	return n, err
+}
+
+func (draft CountryHolidays) decide(d *decision) error {
+	return Rules(func(stored *attendance.RuleSet) (settings.Draft, error) {
+		return draft(stored, len(d.stored.Periods) > 0)
+	}).decide(d)
+}

@@ -49,7 +49,9 @@ func (Upgrade) decide(d *decision) error {
 	if len(missing) == 0 {
 		return nil
 	}
-	record := upgrade.Record{Rules: slices.Clone(stored.Rules), Had: slices.Concat(stored.Had, missing), Notices: slices.Clone(stored.Notices)}
+	record := upgrade.Record{
+		Rules: slices.Clone(stored.Rules), Had: slices.Concat(stored.Had, missing), Notices: slices.Clone(stored.Notices), Created: stored.Created,
+	}
 	from := d.firstUnpaidDate()
 	for _, correction := range missing {
 		tell, err := oneTime[correction](d, &record, from)
