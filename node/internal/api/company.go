@@ -7,6 +7,7 @@ import (
 
 	"github.com/punchclock/punchclock/node/attendance"
 	"github.com/punchclock/punchclock/node/internal/change"
+	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/company/settings"
 	"github.com/punchclock/punchclock/node/internal/day/board"
 	"github.com/punchclock/punchclock/node/internal/leave/bank"
@@ -37,6 +38,8 @@ type wireCompany struct {
 	Costs bool `json:"costs,omitzero"` // the company has rates, and the caller may see costs
 
 	Questions []settings.Question `json:"questions,omitempty"`
+
+	Impact *effect.Impact `json:"impact,omitzero"` // of a change that was only previewed
 
 	Features []upgrade.Feature `json:"features,omitempty"` // the pages offer a feature of upgrade.Table only if it is listed
 
@@ -104,18 +107,19 @@ func (a *API) describeCompany(c *call, look board.Look) (w wireCompany, co compa
 			wireOvertimeRequests: co.overtimeRequests(""),
 		}
 		w.Profile, w.Costs, err = a.profileAndCosts(c, home, look)
-		w.Questions = a.openQuestions(&w.Profile, &co)
+		w.Questions = a.openQuestions(&w.Profile, &co, attendance.MaxDate)
 		return err
 	})
 	return w, co, err
 }
 
-// openQuestions returns what a company has yet to answer. During an upgrade it returns nothing, because some answers cannot be stored.
-func (a *API) openQuestions(profile *settings.Profile, co *company) []settings.Question {
+// openQuestions returns what a company has yet to answer for the dates from a date on. During an upgrade it returns nothing, because some
+// answers cannot be stored.
+func (a *API) openQuestions(profile *settings.Profile, co *company, from attendance.Date) []settings.Question {
 	if !a.store.Deployed().Allows(upgrade.Questions) {
 		return nil
 	}
-	return profile.OpenQuestions(&co.Settings[len(co.Settings)-1])
+	return profile.OpenQuestions(&co.Settings[len(co.Settings)-1], new(co.On(from)))
 }
 
 type wireCompanyChange struct {
@@ -176,8 +180,8 @@ func (w *wireCompanyChange) settingsEdit() (edit func(*attendance.Settings), err
 
 func (a *API) putCompany(c *call) (reply, error) {
 	var w wireCompanyChange
-	p := c.parameters("rebuild")
-	how := roster.Change{Rebuild: p.flag("rebuild")}
+	p := c.parameters("rebuild", "impact")
+	how := roster.Change{Rebuild: p.flag("rebuild"), DryRun: p.flag("impact")}
 	if p.err != nil {
 		return reply{}, p.err
 	}
@@ -196,12 +200,19 @@ func (a *API) putCompany(c *call) (reply, error) {
 		return reply{}, err
 	}
 
+	previewed, err := a.draftFor(c, how.DryRun)
+	if err != nil {
+		return reply{}, err
+	}
 	what := change.Company{Profile: w.ProfilePatch, Rules: w.Choices, Settings: edit, Workplace: workplace, SitePresets: presets, From: w.From}
 	if _, err := a.apply(c, how, what); err != nil {
 		return reply{}, err
 	}
 	body, _, err := a.describeCompany(c, board.Look{Fresh: true})
 	if err != nil {
+		return reply{}, err
+	}
+	if body.Impact, err = a.impact(c, previewed); err != nil {
 		return reply{}, err
 	}
 	return c.answerChange(body, true)

@@ -78,9 +78,14 @@ func (a *API) addCountryHolidays(c *call) (reply, error) {
 		// A new company may bring along the hours of December, whereas one that has paid runs gets no more than it asks for.
 		isNew := current.Calendar == "" && !hasPeriods
 		list.LastYear = *cmp.Or(w.LastYear, &isNew)
-		if w.Site == "" {
+		var isAdded bool
+		draft, isAdded, err = settings.AddYear(set, list)
+		switch {
+		case isAdded:
+			calendar = list.Code
+		case w.Site == "":
 			draft, calendar, err = settings.AddCountry(set, current.Calendar, list, how.Today)
-		} else {
+		default:
 			draft, calendar, err = settings.AddSiteCountry(set, &current, w.Site, list, how.Today)
 		}
 		return draft, err

@@ -160,7 +160,7 @@ func (a *API) payRunChecklist(c *call) (reply, error) {
 			w.OutsideShift = w.OutsideShift || r.co.On(date).OutsideShift != nil
 		}
 		if r.State != payroll.Closed {
-			w.Questions = a.openQuestions(&r.profile, &r.co)
+			w.Questions = a.openQuestions(&r.profile, &r.co, r.From)
 			w.Lapses = settings.Lapses(new(r.co.On(r.To)), open.Holidays, r.To)
 		}
 		w.RestoredAt = r.co.paidBefore(r.Run, r.restored)

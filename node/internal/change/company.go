@@ -31,7 +31,7 @@ type Company struct {
 
 func (c Company) needs() (Needs, error) {
 	documents := []DocumentKey{{Name: ProfileDocument}, {Name: AllowancesDocument}}
-	return Needs{Profile: true, Past: true, Holidays: c.place() != "", Documents: documents}, c.Rules.Validate()
+	return Needs{Profile: true, Past: true, Holidays: c.place() != "", Periods: c.place() != "", Documents: documents}, c.Rules.Validate()
 }
 
 // place returns the country or state that the change names, if any.
@@ -58,6 +58,7 @@ func (c Company) decide(d *decision) (err error) {
 			return o.Err
 		}
 	}
+	d.backdateFirstCalendar()
 	d.version = new(CompanyVersion(d.stored.Profile, d.stored.versions()))
 	return c.editProfile(d)
 }
@@ -97,6 +98,21 @@ func (c Company) draft(d *decision) (settings.Draft, error) {
 		}
 	})
 	return draft, err
+}
+
+// backdateFirstCalendar gives a company's first calendar to its earlier dates too, because a holiday only records a fact. A company that
+// has pay periods may have paid those dates already.
+func (d *decision) backdateFirstCalendar() {
+	stored := d.stored.versions()
+	hadCalendar := slices.ContainsFunc(stored, func(s attendance.Settings) bool { return s.Calendar != "" })
+	versions := inOrder(d.next.Settings, cmp.Compare)
+	if hadCalendar || len(d.stored.Periods) > 0 || len(versions) == 0 || versions[len(versions)-1].Calendar == "" {
+		return
+	}
+	for _, s := range slices.Concat(stored, versions) {
+		s.Calendar = versions[len(versions)-1].Calendar
+		d.next.Settings[s.EffectiveFrom] = s
+	}
 }
 
 // workplaceUnder returns the Workplace with the presets of its sites, for a company with the given settings.

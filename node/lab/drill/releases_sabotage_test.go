@@ -17,10 +17,8 @@ var unsafeUpgrade = sabotage(
 	edit{"node/attendance/settings.go", "type Settings struct {", "type Settings struct {\nPlanted bool `json:\"planted,omitzero\"`"},
 	edit{"node/internal/company/settings/presets.go", `	"cmp"`, `	"cmp"
 	"os"`},
-	edit{"node/internal/company/settings/presets.go", `	var pay attendance.PayRules
-	if s.Pay != nil {`, `	s.Planted = strings.Contains(os.Getenv("LAB_BROKEN"), "unlisted")
-	var pay attendance.PayRules
-	if s.Pay != nil {`},
+	edit{"node/internal/company/settings/presets.go", `	s.Limits = p.Limits`, `	s.Planted = strings.Contains(os.Getenv("LAB_BROKEN"), "unlisted")
+	s.Limits = p.Limits`},
 
 	// corrected: the newest rules add a minute to each day with work.
 	edit{"node/attendance/count.go", `import "slices"`, `import ("os"; "slices"; "strings")

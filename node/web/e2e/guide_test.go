@@ -175,6 +175,24 @@ func payMonth(s *apitest.Shop, first time.Time, punches []object) string {
 	return string(office.payFile(0, first.AddDate(0, 1, -1).Day()-1, "format=csv&fresh=1"))
 }
 
+func TestTheGuideKeepsRulesThatWereImported(t *testing.T) {
+	t.Parallel()
+	c := newOctoberCompany(t, "own", "Europe/Berlin", "en-US")
+	tiers := []object{{"basis": "day", "after_minutes": 480, "multiplier": 1.25}}
+	c.Post("/v1/roster/settings", object{"zone": "Europe/Berlin", "pay": object{"overtime_tiers": tiers}})
+	c.goTo("/setup/rules")
+	p := c.manager
+	p.enter("Country", "DE")
+	p.enter("Which state are you in?", "DE-BE")
+	p.answerTheGuide("paid", "paid")
+	p.hit("Next")
+	p.sees("Finish setup")
+	versions := apitest.Stored[attendance.Settings](c.Shop, "settings")
+	if pay := versions[len(versions)-1].Pay; len(pay.OvertimeTiers) != 1 || len(pay.Breaks) > 0 {
+		t.Errorf("the guide has left %+v, want the imported rules", pay)
+	}
+}
+
 func TestTheChecklistAsksWhatAProgramHasLeftOpen(t *testing.T) {
 	longtest.Land(t, "it is the journey of the checklist's questions")
 	t.Parallel()
@@ -190,7 +208,7 @@ func TestTheChecklistAsksWhatAProgramHasLeftOpen(t *testing.T) {
 	p.enter("Is lunch deducted", "deducted")
 	p.enter("Are the minutes around a shift paid", "paid")
 	p.sound()
-	p.hit("Save")
+	p.savePast("Save", "Save and recalculate")
 	p.await(`!document.body.innerText.includes("about pay")`)
 	versions := apitest.Stored[attendance.Settings](s.Shop, "settings")
 	if last := versions[len(versions)-1]; !last.DeductLunch || last.UsualLunch == nil || len(last.Pay.Breaks) == 0 {

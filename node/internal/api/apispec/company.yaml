@@ -26,6 +26,10 @@ paths:
         For managers of the company and operators.
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
+        - name: impact
+          in: query
+          description: 1 stores nothing, and returns the unchanged company with `impact`.
+          schema: {type: integer, enum: [1]}
         - name: rebuild
           in: query
           description: 1 allows a `from` before today, and recalculates the days since then.
@@ -303,6 +307,7 @@ components:
         longest_session_minutes: {type: integer}
         outside_shift: {type: boolean, description: Some version of the settings lets time outside the shift wait for approval.}
         costs: {type: boolean, description: "The company has wage rates, and the caller may see `/v1/costs`."}
+        impact: {$ref: "#/components/schemas/Impact"}
         questions: {$ref: "#/components/schemas/OpenQuestions"}
         confirmed:
           type: array
@@ -386,7 +391,7 @@ components:
         last_year:
           type: boolean
           description: Also adds the holidays of the year before this one. That is the default for a company without a calendar that has never closed a run.
-        year: {type: integer, description: Adds only this year.}
+        year: {type: integer, description: "Adds only this year. If a calendar is named after the country, the year goes into that one, and no setting changes."}
     AddedHolidays:
       type: object
       required: [calendar, added]

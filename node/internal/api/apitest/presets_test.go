@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/punchclock/punchclock/node/attendance"
+	"github.com/punchclock/punchclock/node/internal/change/effect"
 	"github.com/punchclock/punchclock/node/internal/upgrade"
 )
 
@@ -258,4 +259,44 @@ func TestTheChecklistNamesHoursOfNobodyAndDisputesOfClosedRuns(t *testing.T) {
 		"id": IDAt(s.Now), "employee": "ben", "op": "add", "kind": "in", "at": at, "reason": "I came back",
 	}, 201)
 	s.wantView(shown(checklist+next.Format(time.DateOnly), "correction_requests.count"), "1")
+}
+
+func TestRulesThatBeginTodayLeaveEarlierRunsTheirQuestion(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	monday := s.plainWeek()
+	s.workDays("ann", monday, 1)
+	s.setCompany(object{"country": "US-CA", "deduct_lunch": false, "approve_overtime": false})
+	s.wantView(shown("/v1/roster/settings?fresh=1", "entries.0.calendar", "entries.0.pay"), "US none")
+	s.wantView(questionsOn(monday), "[rules]")
+
+	answer := object{"preset": "california", "from": monday.AddDate(0, 0, 1-monday.Day()).Format(time.DateOnly)}
+	s.wantView(weekOf("ann", monday), "9.00 0.00 0.00")
+	preview := Call[struct{ Impact effect.Impact }](s, s.Token, "PUT /v1/company?rebuild=1&impact=1", answer, 200)
+	if preview.Impact.Days != 1 {
+		t.Errorf("the preview has %+v, want one changed day", preview.Impact)
+	}
+	s.wantView(weekOf("ann", monday), "9.00 0.00 0.00")
+	Call[object](s, s.Token, "PUT /v1/company?rebuild=1", answer, 200)
+	s.wantView(weekOf("ann", monday), "8.00 1.00 0.00")
+	s.wantView(questionsOn(monday), "none")
+}
+
+func TestAddingAYearToAnEarlierCalendarKeepsTheCurrentOne(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	s.setCompany(object{"country": "DE"})
+	s.setCompany(object{"country": "DE-BY"})
+	Call[object](s, s.Token, "POST /v1/company/holidays", object{"country": "DE", "year": s.Now.Year() - 2}, 200)
+	if versions := Stored[attendance.Settings](s, "settings"); versions[len(versions)-1].Calendar != "DE-BY" {
+		t.Errorf("the settings are %+v, want Bavaria's calendar to stay", versions)
+	}
+}
+
+func TestACountrysPresetKeepsAUsualLunch(t *testing.T) {
+	t.Parallel()
+	s := newShop(t)
+	s.Post("/v1/roster/settings", object{"zone": "UTC", "usual_lunch": object{"start": "12:00", "end": "13:00"}})
+	s.setCompany(object{"country": "DE-BE"})
+	s.wantView(shown("/v1/company?fresh=1", "usual_lunch.start"), "12:00")
 }

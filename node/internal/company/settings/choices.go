@@ -69,11 +69,11 @@ func followPlace(s *attendance.Settings, stored *Profile, place string) {
 	if !found {
 		return
 	}
-	open := stored.OpenQuestions(s)
+	open := stored.OpenQuestions(s, s)
 	if slices.Contains(open, RulesQuestion) {
 		before := *s
 		*s = preset.Apply(before)
-		if before.DeductLunch || slices.Contains(stored.Confirmed, LunchQuestion) {
+		if before.DeductLunch || before.UsualLunch != nil || slices.Contains(stored.Confirmed, LunchQuestion) {
 			s.DeductLunch = before.DeductLunch
 			s.UsualLunch = before.UsualLunch
 		}

@@ -60,6 +60,15 @@ func AddCountry(set *attendance.RuleSet, current string, list List, today attend
 	return d, calendar, err
 }
 
+// AddYear returns a draft that adds one year to the calendar that is named after the place. It reports whether there is such a calendar.
+func AddYear(set *attendance.RuleSet, list List) (d Draft, found bool, err error) {
+	if list.Year == 0 || !slices.ContainsFunc(set.Holidays, func(h attendance.Holiday) bool { return h.Calendar == list.Code }) {
+		return d, false, nil
+	}
+	err = d.addDays(set, list.Code, list, 0)
+	return d, true, err
+}
+
 // AddSiteCountry is like AddCountry, but for the site with the given id in today's settings. The site gets a calendar of
 // its own.
 func AddSiteCountry(

@@ -31,9 +31,10 @@ func hasNoRules(s *attendance.Settings) bool {
 	return s.Pay == nil && s.Limits == attendance.DefaultSettings("").Limits
 }
 
-// OpenQuestions returns what a company has yet to answer, given its latest settings. Most answers show in the settings. Only the
-// answer that changes nothing is kept in Profile.Confirmed, so a question opens again if a preset or a file undoes any other answer.
-func (p *Profile) OpenQuestions(s *attendance.Settings) (open []Question) {
+// OpenQuestions returns what a company has yet to answer, given its latest settings and those of the first date in question.
+// Most answers show in the settings. Only the answer that changes nothing is kept in Profile.Confirmed, so a question
+// opens again if a preset or a file undoes any other answer.
+func (p *Profile) OpenQuestions(s, first *attendance.Settings) (open []Question) {
 	isFederal := usFederal().isFollowedBy(s)
 	code, isInUS := strings.CutPrefix(p.Country, "US-")
 	hasState := isInUS && stateNames[code] != ""
@@ -44,7 +45,7 @@ func (p *Profile) OpenQuestions(s *attendance.Settings) (open []Question) {
 		applies bool
 	}{
 		{StateQuestion, hasNationalDays || (isFederal && mayBeInUS && !hasState)},
-		{RulesQuestion, hasNoRules(s)},
+		{RulesQuestion, hasNoRules(s) || hasNoRules(first)},
 		{StateRulesQuestion, isFederal && slices.Contains(ownOvertime, p.Country)},
 		{LunchQuestion, !s.DeductLunch},
 		{OutsideShiftQuestion, s.OutsideShift == nil},

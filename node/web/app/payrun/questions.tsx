@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { address, call, refresh, type Schemas, useLoad } from "../lib/api";
+import { address, call, type Schemas, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { Action, Form } from "../lib/form";
 import { calendarName, date } from "../lib/format";
@@ -24,8 +24,9 @@ interface Props {
 
 export const questionsHeading = (open: string[]): string => t("heading", { n: open.length });
 
-export function OpenQuestions({ open, from }: Props): VNode {
-  const { may } = useApp();
+export function OpenQuestions({ open, from: first }: Props): VNode {
+  const { may, company } = useApp();
+  const from = first < company.today ? first : company.today; // an answer closes the question for the running period too
   const [asking, setAsking] = useState(false);
   return (
     <>
@@ -51,10 +52,11 @@ function Answers({ open, from, onClose }: Props & { onClose(): void }): VNode {
   const [state, setState] = useState("");
   const [preset, setPreset] = useState("");
   const aboutRules = (["rules", "state_rules"] as const).find((question) => open.includes(question));
-  const save = async (value: (name: string) => string): Promise<void> => {
-    await call("put", "/v1/company", { rebuild: true }, { from, country: state || undefined, preset: preset || undefined, ...enteredAnswers(value) });
-    onClose();
-    refresh();
+  const { save, question } = useSave(onClose);
+  const submit = (value: (name: string) => string): Promise<void> => {
+    const place = state ? { country: state, holidays: Boolean(value("holidays")) } : {};
+    const answers = { from, ...place, preset: preset || undefined, ...enteredAnswers(value) };
+    return save((impact) => call("put", "/v1/company", { impact, rebuild: true }, answers));
   };
   return (
     <Dialog title={questionsHeading(open)} onClose={onClose}>
@@ -64,8 +66,14 @@ function Answers({ open, from, onClose }: Props & { onClose(): void }): VNode {
           const states = statesOf(places, country.slice(0, 2) || "US");
           const offered = presets.map(({ preset, title }): [string, string] => [preset, settings.maybe(preset) ?? title]);
           return (
-            <Form onSubmit={save} onCancel={onClose}>
+            <Form onSubmit={submit} onCancel={onClose}>
               {open.includes("state") && <Question label={t("state")} name="country" options={states} value={state} set={setState} />}
+              {state && !state.startsWith("US-") && (
+                <label class="check">
+                  <input type="checkbox" name="holidays" defaultChecked />
+                  {t("addYear")}
+                </label>
+              )}
               {aboutRules && (
                 <>
                   <Question
@@ -78,13 +86,15 @@ function Answers({ open, from, onClose }: Props & { onClose(): void }): VNode {
                   <Link to="/board/settings/rules">{t("editRules")}</Link>
                 </>
               )}
-              {open.includes("lunch") && <LunchQuestion />}
+              {/* A preset has a rule for lunch, which must not replace the company's unasked. */}
+              {(open.includes("lunch") || (preset && preset !== "keep")) && <LunchQuestion />}
               {open.includes("outside_shift") && <OutsideShiftQuestion isOpen />}
               <p class="soft">{t("meanwhile", { from: date(from, { dateStyle: "long" }) })}</p>
             </Form>
           );
         }}
       </Loaded>
+      {question}
     </Dialog>
   );
 }

@@ -36,7 +36,9 @@ function CountryDialog({ calendar, site, onClose }: { calendar?: string; site?: 
   const send = async (impact: boolean, value: (name: string) => string): Promise<Schemas["AddedHolidays"]> => {
     const result = await edit.check(() => call("post", "/v1/company/holidays", { impact }, { ...chosenList(country, value), site }));
     // A company without rules would get those of the country too, which this dialog has not previewed.
-    const isNew = (stored: Schemas["Company"]): boolean => listOf(stored.country ?? "") !== country && !stored.questions?.includes("rules");
+    const hasRules = ({ features, questions }: Schemas["Company"]): boolean =>
+      Boolean(features?.includes("questions")) && !questions?.includes("rules");
+    const isNew = (stored: Schemas["Company"]): boolean => listOf(stored.country ?? "") !== country && hasRules(stored);
     if (!impact && !site) await edit.save(async (stored) => isNew(stored) && call("put", "/v1/company", {}, { country }, stored));
     return result;
   };

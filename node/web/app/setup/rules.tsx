@@ -1,10 +1,11 @@
 // The guide's questions about the place, the pay period and the pay rules.
 
 import type { VNode } from "preact";
-import { call, type Schemas, useLoad } from "../lib/api";
+import { call, readRoster, type Schemas, useLoad } from "../lib/api";
 import { useApp } from "../lib/context";
 import { useEdit } from "../lib/edit";
 import { Field, Form } from "../lib/form";
+import { same } from "../lib/merge";
 import { locale } from "../lib/text";
 import { Loaded } from "../lib/ui";
 import { word } from "../lib/words";
@@ -24,18 +25,31 @@ function countryOf(zone: string, codes: string[]): string {
   return codes.find((code) => zones(code).includes(zone)) ?? "";
 }
 
+interface Loads {
+  places: Schemas["Countries"];
+  presets: Preset[];
+  pay?: Schemas["PayRules"];
+}
+
+async function load(): Promise<Loads> {
+  const settings = readRoster<Schemas["Settings"]>("settings");
+  const [places, { presets }, versions] = await Promise.all([call("get", "/v1/countries"), readPresets(), settings]);
+  return { places, presets, pay: versions.at(-1)?.pay };
+}
+
 export function RulesStep({ next }: StepProps): VNode {
-  const lists = useLoad("lists", () => Promise.all([call("get", "/v1/countries"), readPresets()]));
-  return <Loaded from={lists}>{([places, { presets }]) => <RulesForm places={places} presets={presets} next={next} />}</Loaded>;
+  return <Loaded from={useLoad("rules", load)}>{(loaded) => <RulesForm {...loaded} next={next} />}</Loaded>;
 }
 
-/** An owner who comes back to this step keeps her rules, unless she chooses another place. */
-function suggestedPreset(presets: Preset[], place: string, stored = ""): string {
-  if (place === stored) return "";
-  return presetOf(presets, place)?.preset ?? (presetOf(presets, stored) ? "none" : "");
+/** A company keeps the rules that it has, unless they are only the preset of a place that its owner now corrects. */
+function suggestedPreset({ presets, pay }: Loads, place: string, stored = ""): string {
+  if (!pay) return place === stored ? "" : (presetOf(presets, place)?.preset ?? "");
+  const isPreset = same(pay, presetOf(presets, stored)?.pay);
+  return place === stored || !isPreset ? "keep" : (presetOf(presets, place)?.preset ?? "none");
 }
 
-function RulesForm({ places, presets, next }: StepProps & { places: Schemas["Countries"]; presets: Preset[] }): VNode {
+function RulesForm({ next, ...loaded }: StepProps & Loads): VNode {
+  const { places, presets, pay } = loaded;
   const { company } = useApp();
   const edit = useEdit(company, ({ country, open_on_holidays = false }): Schemas["CompanyChange"] => ({ country, open_on_holidays }));
   const choose = (country: string, preset?: string): void => edit.set({ country, preset });
@@ -48,7 +62,7 @@ function RulesForm({ places, presets, next }: StepProps & { places: Schemas["Cou
   const states = statesOf(places, country);
   const place = states.length ? (states.find(([code]) => code === wanted)?.[0] ?? "") : country;
   const list = places.countries.find(({ code }) => code === listOf(place));
-  const suggested = suggestedPreset(presets, place, company.country);
+  const suggested = suggestedPreset(loaded, place, company.country);
   const preset = edit.value.preset ?? suggested;
   const open = edit.value.open_on_holidays;
   // The stored pay period is only a default until this step has been saved.
@@ -94,6 +108,7 @@ function RulesForm({ places, presets, next }: StepProps & { places: Schemas["Cou
       <Field label={t("preset")} hint={t("presetHint")}>
         <select name="preset" value={preset} onChange={(event) => choose(wanted, event.currentTarget.value)}>
           {!suggested && <option value="">{t("keep")}</option>}
+          {pay && <option value="keep">{asked("keep")}</option>}
           {presets.map((entry) => (
             <option key={entry.preset} value={entry.preset}>
               {t.maybe(entry.preset) ?? entry.title}
