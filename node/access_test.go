@@ -133,6 +133,7 @@ func TestOneActionEndsEveryLinkCodeAndSession(t *testing.T) {
 func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 	f := newFirm(t)
 	now := time.Now()
+	desk := f.enrol(f.link(auth.Operator, "root"), "manager", "lea") // a leaver would get no new session
 	for name, days := range map[string]int{"lea": -5, "anna": 5} {
 		f.want(200, f.link(auth.Operator, "root"), "POST /v1/roster/employees?rebuild=1",
 			body{"employee": name, "name": name, "active_to": now.AddDate(0, 0, days).Format(time.DateOnly)})
@@ -142,7 +143,7 @@ func TestLeaversAndErasedPeopleLoseAccess(t *testing.T) {
 		ends := limits.Ends
 		return err == nil && len(ends) == 2
 	})
-	phone, desk := f.link(auth.Employee, "lea"), f.enrol(f.link(auth.Operator, "root"), "manager", "lea")
+	phone := f.link(auth.Employee, "lea")
 	f.want(403, phone, "GET /v1/me", nil)
 	f.want(403, desk, "GET /v1/days", nil)
 	f.want(403, phone, "POST /v1/punches", clockIn("lea", "phone", now))

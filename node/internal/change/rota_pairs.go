@@ -130,10 +130,5 @@ func (d *decision) giveDayOff(worked DayKey) error {
 
 // usesCalendar reports whether any version of the settings has RatesByCalendar.
 func (d *decision) usesCalendar() bool {
-	for date := range d.next.Settings {
-		if d.next.Settings[date].RatesByCalendar {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(d.stored.versions(), func(s attendance.Settings) bool { return s.RatesByCalendar })
 }

@@ -8,6 +8,12 @@ import (
 	"github.com/punchclock/punchclock/node/punch"
 )
 
+func newCompanysSettings() attendance.Settings {
+	s := attendance.DefaultSettings("Europe/Berlin")
+	s.RatesByCalendar = true
+	return s
+}
+
 func TestTheFirstSettingsChangeNoOldDay(t *testing.T) {
 	onEveryEngine(t, func(t *testing.T, s *testStore) {
 		r := s.rosterOf(s.company(string(foldHome)))
@@ -17,7 +23,7 @@ func TestTheFirstSettingsChangeNoOldDay(t *testing.T) {
 		s.record(company, "anna", punch.In, at("16:00")) // an out, if punches alternate
 		s.rebuild(company, date, date)
 		r.change.Today = date + 30
-		mine := attendance.DefaultSettings("Europe/Berlin")
+		mine := newCompanysSettings()
 		mine.EffectiveFrom, mine.Pairing = r.change.Today+1, attendance.Alternating
 		if o, err := r.db.SaveSettings(s.ctx, r.change, []attendance.Settings{mine}); err != nil || o[0].Err != nil {
 			t.Fatalf("settings from tomorrow: %+v, %v", o, err)
@@ -26,7 +32,7 @@ func TestTheFirstSettingsChangeNoOldDay(t *testing.T) {
 			t.Errorf("settings from tomorrow have changed %d old days, want none", p.Days)
 		}
 		rules, _, err := s.CompanyRules(s.ctx, string(foldHome), company, board.Look{Fresh: true})
-		if err != nil || rules.On(date) != attendance.DefaultSettings("Europe/Berlin") || rules.On(mine.EffectiveFrom) != mine {
+		if err != nil || rules.On(date) != newCompanysSettings() || rules.On(mine.EffectiveFrom) != mine {
 			t.Errorf("readers have %+v, %v; want the defaults before the new version", rules.Settings, err)
 		}
 	})

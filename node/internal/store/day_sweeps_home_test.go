@@ -27,7 +27,8 @@ func TestSmallCompaniesShareFoldsAndABadOneFailsAlone(t *testing.T) {
 		if _, err := s.CreateCompanies(s.ctx, anOperator, list); err != nil {
 			t.Fatal(err)
 		}
-		s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, changed_at) SELECT crdb_region, company_id, 'anna', '', now() FROM homes`)
+		s.exec(`INSERT INTO employees (crdb_region, company_id, employee_id, name, active_from, changed_at)
+			SELECT crdb_region, company_id, 'anna', '', '2026-01-01', now() FROM homes`)
 		s.exec(`INSERT INTO schedules (crdb_region, company_id, schedule, effective_from, document, changed_at, changed_by)
 			SELECT crdb_region, company_id, 'bad', '2026-01-01', '{"unknown":1}', now(), '' FROM homes WHERE company_id = 'shop7'`)
 		f := s.folder(ids...)

@@ -34,7 +34,7 @@ func (w *week) withBen(tiers string) *week {
 }
 
 func (w *week) payRules(dating, tiers, bank string) {
-	w.send("POST /v1/roster/settings?rebuild=1", `{"effective_from":"%s","zone":"UTC",%s"pay":{%s,%s}}`, w.monday-21, dating, tiers, bank)
+	w.send("POST /v1/roster/settings?rebuild=1&answer=left_out=remove", `{"effective_from":"%s","zone":"UTC",%s"pay":{%s,%s}}`, w.monday-21, dating, tiers, bank)
 }
 
 func (w *week) bensWork(from attendance.Date, days, begins, hours int) {

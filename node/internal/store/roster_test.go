@@ -171,7 +171,7 @@ func TestRulesDoNotReachOldDays(t *testing.T) {
 		save("refused", "refused") // a version that is in force does not change
 
 		settings, err := r.db.Settings(s.ctx, r.change.Company)
-		if err != nil || len(settings) != 1 || settings[0] != attendance.DefaultSettings("Europe/Berlin") {
+		if err != nil || len(settings) != 1 || settings[0] != newCompanysSettings() {
 			t.Fatalf("%+v, %v", settings, err)
 		}
 		if o, err := r.db.SaveSettings(s.ctx, r.change, settings); err != nil || punch.CodeOf(o[0].Err) != punch.Conflict {

@@ -17,7 +17,7 @@ func newWageShop(t *testing.T) *Shop {
 	s := newOwnedShop(t)
 	s.enterWork("ben", -3, 8)
 	s.given(
-		`PUT /v1/company {"country":"DE"}`, `PUT /v1/employees/ben {"team":"bar"}`,
+		`PUT /v1/company {"country":"DE","preset":"keep","holidays":false}`, `PUT /v1/employees/ben {"team":"bar"}`,
 		`POST /v1/shifts {"changes":[{"employee":"ben","date":"<2>","shift":{"start":"09:00","end":"14:00"}}]}`,
 	)
 	s.wantView(shown("/v1/company?fresh=1", "costs"), "none")
