@@ -40,7 +40,7 @@ var (
 	longPattern    = schedule("long", "03:00", "")
 	miasLeaveHours = paid("mia", "absence_hours:leave")
 	miasLaterShift = shown("/v1/shifts?fresh=1&employee=mia&from=<20>&to=<20>", "employees.0.days.0.planned.end")
-	miasReturn     = change{`PUT /v1/employees/mia {"employment":[{}]}`, "employees employee,name,active_to mia,MIA,"}
+	miasReturn     = change{`PUT /v1/employees/mia {"employment":[{}]}`, "employees employee,name,active_to mia,MIA, --answer=empty_cell=remove"}
 )
 
 // ownPayRules are changes that the manager Mia may not make. When Max makes them, see goes from before to after.

@@ -41,7 +41,7 @@ var textSamples = []struct {
 }{
 	{line: "PUT /v1/company", body: `{"name":"Cafe","country":"DE","zone":"UTC","preset":"california","workplace":` + sampleWorkplace + `}`},
 	{line: "POST /v1/company/holidays", body: `{"country":"DE","site":"soho"}`},
-	{line: "POST /v1/roster/settings", body: `{"effective_from":"<1>","zone":"UTC","calendar":"local","time_off":{"unpaid":["parental leave"],"worked":["business trip"]},"pay":` + samplePay + `,"workplace":` + sampleWorkplace + `}`},
+	{line: "POST /v1/roster/settings?answer=left_out=remove", body: `{"effective_from":"<1>","zone":"UTC","calendar":"local","time_off":{"unpaid":["parental leave"],"worked":["business trip"]},"pay":` + samplePay + `,"workplace":` + sampleWorkplace + `}`},
 	{line: "POST /v1/roster/schedules", body: `{"schedule":"day","effective_from":"<1>","cycle_start":"<1>","calendar":"local",
 		"cycle":[` + sampleShift + `],"premiums":[{"premium":"Holiday","holidays":true}]}`},
 	{line: "POST /v1/roster/employees", body: `{"employee":"ben","name":"Ben","team":"Floor","zone":"UTC","active_from":"<-9>","active_to":"<90>",
@@ -76,6 +76,7 @@ var textSamples = []struct {
 	{line: "POST /v1/employees/ana/balance-entries", body: `{"id":"$1","type":"manual","date":"<0>","kind":"vacation","days":1,"reason":"Bonus"}`},
 	{line: "POST /v1/corrections", body: `{"id":"$1","employee":"ana","op":"add","kind":"in","at":"<-2>T08:00:00Z","reason":"Forgot"}`, role: "employee"},
 	{line: "POST /v1/corrections/$1/decision", body: `{"decision":"refused","reason":"Was off"}`},
+	{line: "POST /v1/corrections/$1/decision", body: `{"decision":"refused","version":"v1"}`, rule: storesNoText},
 	{line: "POST /v1/corrections", body: `{"id":"$2","op":"shift","source":"door","from":"<-3>T08:00:00Z","until":"<-3>T09:00:00Z",
 		"by_seconds":60,"reason":"Slow clock,\nsee the ticket"}`},
 	{line: "POST /v1/corrections", body: `{"id":"$new","employee":"ana","op":"note","work_date":"<-2>","reason":"Seen","version":"v1"}`, rule: storesNoText},
@@ -167,6 +168,7 @@ func textFieldsOfContract(s *Shop) map[string][]string {
 }
 
 func isRequestOf(operation, line string) bool {
+	line, _, _ = strings.Cut(line, "?")
 	return slices.EqualFunc(strings.Split(operation, "/"), strings.Split(line, "/"), func(pattern, part string) bool {
 		return pattern == part || strings.HasPrefix(pattern, "{")
 	})
