@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/punchclock/punchclock/node/attendance"
 )
 
 // The subjects of this file each have a company of their own, because its size or its rules would change the readings of
@@ -194,6 +196,23 @@ func storeImportRecords(s *site) func() {
 	}
 }
 
+// watchSettings watches the version of the settings with a date. The list of versions may grow, because a company with a rate for rest
+// days gets one with rates by the calendar.
+func (c tenant) watchSettings(from time.Time, marker string) {
+	c.watch("the settings of "+c.id+" from "+date(from), marker, func() string {
+		var page struct{ Entries []json.RawMessage }
+		if err := json.Unmarshal([]byte(c.call(c.token, "GET", "/v1/roster/settings?fresh=1", "")), &page); err != nil {
+			c.Fatal(err)
+		}
+		for _, entry := range page.Entries {
+			if c.member(string(entry), "effective_from") == date(from) {
+				return string(entry)
+			}
+		}
+		return ""
+	})
+}
+
 // storeOfficeRules stores every rule of rules version 4, a day for each of them that changes hours, and a seal of those days.
 func storeOfficeRules(s *site) func() {
 	first := closedDay.AddDate(0, 0, -4)
@@ -241,8 +260,9 @@ func storeOfficeRules(s *site) func() {
 	daysOf := func(employee string, day time.Time) string {
 		return "/v1/employees/" + employee + "/days?fresh=1&from=" + date(day) + "&to=" + date(day)
 	}
-	s.watchGet(c.token, "/v1/roster/settings?fresh=1", `"sickness_replaces_unpaid":true`)
-	s.watchGet(c.token, "/v1/roster/settings?fresh=1", `"short_lunch":true`)
+	c.watchSettings(attendance.MinDate.Time(), `"zone":"UTC"`)
+	c.watchSettings(first, `"sickness_replaces_unpaid":true`)
+	c.watchSettings(lastDay, `"short_lunch":true`)
 	s.watchGet(c.token, "/v1/roster/schedules?fresh=1", `"start_window_minutes":30`)
 	s.watchGet(c.token, "/v1/roster/holidays?fresh=1", `"rest_day"`)
 	s.watchGet(c.token, daysOf("wei", windowDay), `"latest_start"`)

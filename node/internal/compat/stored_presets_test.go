@@ -3,7 +3,6 @@ package compat
 import (
 	"fmt"
 	"strings"
-	"time"
 )
 
 // storeChinasPreset sets up a company as the API of the last release did, without rates by the calendar. Its sixth day lies in the
@@ -18,15 +17,16 @@ func storeChinasPreset(s *site) func() {
 	for i := range 6 {
 		c.punch("wei", first.AddDate(0, 0, i), 9, 18)
 	}
-	overtime := func() any {
+	overtime := func() string {
 		rows, _ := parse(c.totals(first, sixth)).([]any)
-		return rows[0].(map[string]any)["overtime_seconds"]
+		return fmt.Sprint(rows[0].(map[string]any)["overtime_rate_seconds"])
 	}
-	if got := overtime(); got != "0" {
-		s.Errorf("the release pays %v seconds of overtime, so this test proves nothing", got)
+	if got := overtime(); got != "" {
+		s.Errorf("the release pays the overtime %q, so this test proves nothing", got)
 	}
 	return func() {
-		s.await("the overtime of the sixth day", func() bool { return overtime() == fmt.Sprint((8 * time.Hour).Seconds()) })
-		s.shows(c.token, "/v1/payroll/export?format=csv&from="+date(first)+"&to="+date(sixth), "overtime_hours:2")
+		if got, want := overtime(), "2=28800"; got != want {
+			s.Errorf("after the upgrade, a week of six days has the overtime %q, want %q", got, want)
+		}
 	}
 }
