@@ -43,7 +43,7 @@ type Change interface {
 
 // This lists the changes that are not batches, and checks that they implement Change.
 var _ = []Change{
-	ImportAnswers{}, ImportedShifts{}, SettingsFile{}, SchedulesFile{}, CountryHolidays(nil),
+	ImportAnswers{}, ImportedShifts{}, SettingsFile{}, SchedulesFile{}, CountryHolidays(nil), SelfApprovalAnswer{},
 	Employee{}, Handover{}, Pattern{}, Shifts{}, LeaveRequest{}, LeaveDecision{}, Allowances{}, BalanceEntry{}, Company{}, Rules(nil),
 	Drafts{}, Publication{}, WorkLimits{}, RotaOptions{}, ShiftOffer{}, OpenShift{}, OfferWithdrawal{}, ShiftClaim{}, ClaimDecision{},
 	Correction{}, CorrectionDecision{}, Period{}, Roles{}, Layout{}, CompanyZone(""), SignOff{}, SignOffWithdrawal{},

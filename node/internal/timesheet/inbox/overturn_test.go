@@ -10,10 +10,10 @@ import (
 
 func TestWhichDecisionsAnApprovalOverturns(t *testing.T) {
 	midnight := time.Date(2027, 3, 10, 0, 0, 0, 0, time.UTC)
-	note := func(author, source string, from, until time.Duration) attendance.Correction {
+	note := func(author, source string, from, until int) attendance.Correction {
 		return attendance.Correction{
 			Op: attendance.OpNote, Source: source, Author: author, Decision: attendance.Accepted,
-			From: midnight.Add(from * time.Hour), Until: midnight.Add(until * time.Hour),
+			From: midnight.Add(time.Duration(from) * time.Hour), Until: midnight.Add(time.Duration(until) * time.Hour),
 		}
 	}
 	declined := note("max", attendance.DeclinedTime, 17, 19)
