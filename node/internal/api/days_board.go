@@ -161,8 +161,10 @@ func newWireBoard(co *company, q *board.Query, page *board.Page, counts *board.C
 	// counts may be shared with other requests.
 	hidden := func(status attendance.Status) bool { return status == attendance.NotEmployed && q.Status != status }
 	shown := *counts
-	shown.ByStatus = maps.Clone(counts.ByStatus)
-	maps.DeleteFunc(shown.ByStatus, func(status attendance.Status, _ int) bool { return hidden(status) })
+	if _, counted := counts.ByStatus[attendance.NotEmployed]; counted && hidden(attendance.NotEmployed) {
+		shown.ByStatus = maps.Clone(counts.ByStatus)
+		delete(shown.ByStatus, attendance.NotEmployed)
+	}
 	body := wireBoard{
 		Date: q.Date, Zone: co.On(q.Date).Zone, wireComplete: co.waitingFor(sitesOfBoard(q, page), q.Date).complete(q.Date),
 		Counts: shown.ByStatus, NotFolded: shown.NotFolded, Late: shown.Late, Total: totalOf(&shown), Employees: make([]wireBoardRow, 0, len(page.Rows)),
