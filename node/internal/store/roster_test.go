@@ -116,7 +116,7 @@ func TestRosterImports(t *testing.T) {
 
 		r.imports("holidays", "calendar,date,name\nde,2026-12-25,Weihnachten\nde,2026-12-24,Heiligabend\n", 2, 0, 0, 0)
 		r.imports("holidays", "calendar,date,name,part\nde,2026-12-24,Heiligabend,second_half\n", 0, 1, 0, 0)
-		r.wantPending(" 2026-12-18 2026-12-25")
+		r.wantPending(" 2026-11-27 2027-01-15") // rates by the calendar reach three weeks further
 		r.imports("absences", "employee,date,kind\nanna,2026-06-01,sick\nben,2026-06-02,leave\n", 2, 0, 0, 0)
 		r.imports("absences", "employee,date,kind,remove\nanna,2026-06-01,sick,yes\n", 0, 1, 0, 0)
 		r.wantPending("anna 2026-05-26 2026-06-01", "ben 2026-05-27 2026-06-02")
@@ -140,7 +140,7 @@ func TestRulesDoNotReachOldDays(t *testing.T) {
 			t.Errorf("refused: %v", got.Refused)
 		}
 		r.imports("assignments", "employee;schedule;from\nanna;office;2026-01-01\n", 0, 0, 1, 0)
-		r.wantPending("anna 2026-01-01 2199-12-31", "ben 2026-01-01 2199-12-31")
+		r.wantPending("anna 2025-12-11 2199-12-31", "ben 2025-12-11 2199-12-31") // three weeks early, under rates by the calendar
 
 		schedule := attendance.Schedule{Name: "office", EffectiveFrom: mustDate(t, "2026-06-14"), CycleStart: mustDate(t, "2026-01-05"),
 			Cycle: []*attendance.Shift{{Start: 8 * 60, End: 17 * 60}}}
@@ -159,10 +159,10 @@ func TestRulesDoNotReachOldDays(t *testing.T) {
 			}
 		}
 		save("refused", "created")
-		r.wantPending(" 2026-06-15 2199-12-31")
+		r.wantPending(" 2026-05-25 2199-12-31")
 		r.change.Rebuild = true
 		save("created", "unchanged")
-		r.wantPending(" 2026-06-14 2199-12-31")
+		r.wantPending(" 2026-05-24 2199-12-31")
 		r.change.Rebuild = false
 		r.change.Today += 2
 		save("unchanged", "unchanged")

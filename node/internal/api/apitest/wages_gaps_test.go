@@ -145,7 +145,7 @@ func TestALargeCompanyGetsTheCostsOfAYear(t *testing.T) {
 		fmt.Fprintf(&rates, "p%d,7,week\n", i)
 	}
 	Call[object](s, s.Token, "POST /v1/roster/employees", []byte("employee,name,team\n"+staff.String()), 200)
-	Call[object](s, s.Token, "POST /v1/wages/import", []byte("employee,salary,per\n"+rates.String()), 200)
+	Call[object](s, s.Token, "POST /v1/wages/import?answer=unusual_rate=keep", []byte("employee,salary,per\n"+rates.String()), 200)
 	const year = "GET /v1/costs?from=<0>&to=<364>"
 	for _, query := range []string{"", "&teams=bar"} {
 		got := Call[struct{ Total struct{ Planned string } }](s, s.Token, s.expand(year+query, ""), nil, 200)

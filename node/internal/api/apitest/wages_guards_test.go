@@ -31,7 +31,7 @@ func TestAnUnusualRateAndAClosedRunsRateNeedAConfirmation(t *testing.T) {
 		`POST /v1/wages {"changes":[{"employee":"max","hourly":62400}]}`,
 	)
 	audited := s.column(`SELECT subject || ' ' || substring(document FROM '"confirm_\w+":true') FROM audit
-		WHERE company_id = $1 AND document LIKE '%"confirm_%' ORDER BY 1`)
+		WHERE company_id = $1 AND document LIKE '%"confirm\_%' ORDER BY 1`)
 	if want := `[ben wages "confirm_closed":true max wages "confirm_amount":true]`; fmt.Sprint(audited) != want {
 		t.Errorf("the audit log has the confirmations %s, want %s", audited, want)
 	}
