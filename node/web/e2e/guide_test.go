@@ -215,6 +215,7 @@ func TestTheChecklistAsksWhatAProgramHasLeftOpen(t *testing.T) {
 		t.Errorf("the answers have stored %+v, want California's rules and both lunches", last)
 	}
 
+	p = s.open("/board/payrun/"+s.DateIn(0), s.token) // savePast would take the first save's toast for its own
 	p.sees(fmt.Sprintf("has no holidays in %d", s.now.Year()))
 	p.savePast("Add the holidays", "Save and recalculate")
 	p.await(`!document.body.innerText.includes("has no holidays")`)

@@ -38,7 +38,7 @@ func TestOwnerReadsWhoChangedWhat(t *testing.T) {
 	p.sees("Managers can edit and approve their own time: No → Yes")
 	p.sees("Role: Employee → Owner")
 	p.sees("Role: Employee → Team manager (Kitchen)")
-	p.sees("→ Managers see costs")
+	p.sees("Wage rates Managers see costs") // the first options have no earlier value
 	p.sound()
 	p.hit("Show details")
 	p.sees("Name: <img src=x>")

@@ -65,8 +65,8 @@ function RulesForm({ next, ...loaded }: StepProps & Loads): VNode {
   const suggested = suggestedPreset(loaded, place, company.country);
   const preset = edit.value.preset ?? suggested;
   const open = edit.value.open_on_holidays;
-  // The stored pay period is only a default until this step has been saved.
-  const period = edit.value.pay_period ?? (company.setup_done || company.country !== undefined ? company.pay_period : undefined);
+  // Monthly pay is only a default until this step has been saved.
+  const period = edit.value.pay_period ?? (company.country || company.pay_period.rhythm !== "monthly" ? company.pay_period : undefined);
   const save = async (value: (name: string) => string): Promise<void> => {
     await edit.save((stored) => {
       const open_on_holidays = open === Boolean(stored.open_on_holidays) ? undefined : open;
