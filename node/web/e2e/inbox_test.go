@@ -266,7 +266,7 @@ func TestLastYearsHolidaysCanBeAddedByCountry(t *testing.T) {
 	p.hit("Holidays")
 	p.hit("Add by country")
 	p.enter("Country or region", "DE")
-	p.hit("Also add the holidays of " + lastYear)
+	p.await(labelled("input", "Also add the holidays of "+lastYear) + "?.checked") // as for any first list
 	p.savePast("Add", "Save and recalculate")
 	if first := apitest.Stored[struct{ Date string }](s.Shop, "holidays")[0].Date; first != lastYear+"-01-01" {
 		t.Errorf("the first holiday is %s, want last New Year's Day", first)

@@ -74,7 +74,7 @@ func TestADaySaysWhyItsPatternDoesNotApply(t *testing.T) {
 			"schedule": name, "effective_from": from, "cycle_start": from, "cycle": []object{{"start": "09:00", "end": "17:00"}},
 		})
 	}
-	s.Post("/v1/roster/assignments?rebuild=1", []object{
+	s.Post("/v1/roster/assignments?rebuild=1&answer=schedule_begins=keep", []object{
 		{"employee": "anna", "schedule": "future", "from": past},
 		{"employee": "ben", "schedule": "early", "from": past, "roster": "one"},
 		{"employee": "ben", "schedule": "other", "from": past, "roster": "two"},
