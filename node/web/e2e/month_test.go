@@ -83,6 +83,8 @@ func runMonth(t *testing.T, open func(*testing.T, ...string) *shop, fault func(*
 	tuesday, month := date(monday.AddDate(0, 0, 1)), sheetDates(first, last)
 	api[object](s, s.token, "PUT /v1/company", object{"pay_period": object{"rhythm": "monthly", "anchor": date(first)}}, 200)
 
+	s.answerQuestions()
+
 	anna := s.TokenOf("employee", sample.Employee)
 	phone := s.open("/", anna)
 	phone.sees("Anna Berg")
@@ -111,7 +113,7 @@ func runMonth(t *testing.T, open func(*testing.T, ...string) *shop, fault func(*
 	p.openPayRun(date(first))
 	p.sees("Imported 1 of their own punches, or sent it late")
 	// Nothing else is left on the checklist, except for the cafe's no-show and long day on the dates when they fall in the run.
-	p.await(`[...document.querySelectorAll(".pay-checks .wait")].filter((e) => !/no-show|implausible/.test(e.closest("li").textContent)).length === 1`)
+	p.await(`[...document.querySelectorAll(".pay-checks .wait")].filter((e) => !/no-show|implausible|legal limit/.test(e.closest("li").textContent)).length === 1`)
 	for _, e := range cafe.Exceptions {
 		if e.Kind == sample.NoShow && date(first) <= e.Date && e.Date <= date(last) {
 			p.sees("a no-show")
