@@ -249,13 +249,12 @@ func TestAFailedSignOffStaysOnScreenWhenItsListFailsToo(t *testing.T) {
 	p.await(`document.querySelector("dialog[open] [role=alert]")`)
 }
 
-// A company that is set up in January gets no holidays for the December that it may import.
-func TestNoShowsPointToAYearWithoutHolidays(t *testing.T) {
+func TestTheChecklistNamesAYearWithoutHolidays(t *testing.T) {
 	t.Parallel()
 	s := newPlant(t, newShop)
-	s.Post("/v1/roster/holidays", []object{{"calendar": "local", "date": s.NextMarch(1), "name": "Fair"}})
+	api[object](s.shop, s.token, "POST /v1/company/holidays", object{"country": "FR", "year": s.now.Year() + 1}, 200)
 	p := s.open("/board/payrun/"+s.dateOn(0), s.token)
-	p.sees("Your calendar has no holidays in " + s.dateOn(0)[:4])
+	p.sees("has no holidays in " + s.dateOn(0)[:4])
 }
 
 func TestLastYearsHolidaysCanBeAddedByCountry(t *testing.T) {
